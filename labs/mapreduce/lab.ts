@@ -30,9 +30,7 @@ const budget: Partial<Budget> = { events: 100_000, messages: 30_000, bytes: 20_0
 const watches = new WeakMap<object, Watch>();
 
 function watchOf(world: WorldView): Watch {
-  const watch = watches.get(world) ?? new Watch();
-  watches.set(world, watch);
-  return watch;
+  return watches.getOrInsertComputed(world, () => new Watch());
 }
 
 export default defineLab<Driver, Cluster, Seen>({

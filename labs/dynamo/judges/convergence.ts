@@ -30,8 +30,7 @@ export function convergence(history: History): Judge<DynamoSeen> {
       const values = seen.kind === 'read' ? show(seen.values) : showData(seen.data);
       const versions = seen.kind === 'read' ? seen.values : [];
       const look = `${seen.settled} ${seen.key}`;
-      const other = first.get(look) ?? { node, atMs, values, versions };
-      first.set(look, other);
+      const other = first.getOrInsertComputed(look, () => ({ node, atMs, values, versions }));
       if (other.values === values) return undefined;
       const differing = {
         given: worded(values),

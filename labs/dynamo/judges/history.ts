@@ -156,8 +156,6 @@ export class History {
   }
 
   #of(key: string): KeyHistory {
-    const history = this.#keys.get(key) ?? { entries: [], confirmed: new Map<Entry, number>() };
-    this.#keys.set(key, history);
-    return history;
+    return this.#keys.getOrInsertComputed(key, () => ({ entries: [], confirmed: new Map() }));
   }
 }

@@ -99,9 +99,9 @@ export class Replicas {
     if (values.length >= 3) this.#scene.reach('three-siblings');
     // A replica that hasn't received the removal yet is only stale.
     const carts = values.map((value) => itemsOf(value) ?? []);
-    const item = [...this.#removed].find(
-      (one) => carts.some((cart) => cart.includes(one)) && carts.some((cart) => !cart.includes(one)),
-    );
+    const item = this.#removed
+      .values()
+      .find((one) => carts.some((cart) => cart.includes(one)) && carts.some((cart) => !cart.includes(one)));
     this.revived[item === undefined ? 'delete' : 'add'](node);
     if (item === undefined) return;
     this.#scene.tell(say('back', { item }), 'bad');
@@ -109,12 +109,11 @@ export class Replicas {
   }
 
   #answer(node: NodeId, key: string, text: string): void {
-    this.answers.set(node, (this.answers.get(node) ?? new Map<string, string>()).set(key, text));
+    this.answers.getOrInsert(node, new Map()).set(key, text);
   }
 
   #store({ node, entries }: Wrote): boolean {
-    const disk = this.#disks.get(node) ?? new Map<string, readonly Version[]>();
-    this.#disks.set(node, disk);
+    const disk = this.#disks.getOrInsertComputed(node, () => new Map());
     const before = this.#scene.isPlayed ? this.heldBy(node) : [];
     let hasChanged = false;
     for (const [name, value] of entries) {

@@ -78,8 +78,7 @@ function meeting({ of }: Run, state: State, events: readonly Event[]): Event[] {
   return [...events.map(({ node, atMs, key }) => ({ node, atMs, key })), ...of('wrote')]
     .toSorted((a, b) => a.atMs - b.atMs)
     .filter((fact) => {
-      const states = servers.get(fact.node) ?? new Map<string, State>();
-      servers.set(fact.node, states);
+      const states = servers.getOrInsertComputed(fact.node, () => new Map());
       if (!('entries' in fact))
         return fact.key === undefined
           ? [...states.values()].includes(state)

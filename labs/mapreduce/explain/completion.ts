@@ -1,5 +1,5 @@
 /* Explains a job that was declared over too early, for example before the last output was renamed. */
-import { describeCall, factsOf, groupBy, quoteBriefly } from '@lockstep/test-harness/explain';
+import { describeCall, factsOf, firstOfEach, quoteBriefly } from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Sent } from '@lockstep/test-harness/explain';
 import { describeAttempt, nameOf } from './attempts.ts';
 import type { JobRecord, Run } from './job.ts';
@@ -9,8 +9,8 @@ import { say } from './words.ts';
 export function lastCalls(run: Run): Finding[] {
   const { node = '' } = run.violation;
   const calls = factsOf(run, 'sent').filter((call) => call.node === node || call.received?.node === node);
-  const byMethod = groupBy(calls.toReversed(), ({ method }) => method);
-  const evidence = byMethod.slice(0, 2).map(([latest]) => describeCallAt(run, node, latest));
+  const latestCalls = firstOfEach(calls.toReversed(), ({ method }) => method);
+  const evidence = latestCalls.slice(0, 2).map((call) => describeCallAt(run, node, call));
   return [{ evidence }];
 }
 

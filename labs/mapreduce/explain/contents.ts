@@ -43,7 +43,7 @@ export class PairReader {
     const keys = [...this.#got.keys()].filter((key) => this.#keys.has(key));
     const isExplained = (key: string): boolean =>
       isSameBag(reading.get(key), this.#due.get(key)) || isSameBag(reading.get(key), this.#got.get(key));
-    const hasMatch = [...reading.keys()].some(isExplained);
+    const hasMatch = reading.keys().some(isExplained);
     return hasMatch && keys.every(isExplained);
   }
 
@@ -86,7 +86,7 @@ function wordsOf(text: string): string[] {
 /** Returns the text that starts at a key's first occurrence, up to the end of its line. */
 export function excerptAt(bytes: Uint8Array, key: string): string | undefined {
   const text = new TextDecoder().decode(bytes);
-  const start = [...text.matchAll(WORD_OR_NEWLINE)].find(([word]) => word === key)?.index;
+  const start = text.matchAll(WORD_OR_NEWLINE).find(([word]) => word === key)?.index;
   if (start === undefined) return undefined;
   const from = text[start - 1] === '"' ? start - 1 : start;
   return text.slice(from, from + EXCERPT).split('\n')[0];

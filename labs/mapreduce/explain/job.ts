@@ -5,7 +5,7 @@
  * after a message from the coordinator. If it calls map for the lines of split 3, that is an attempt at map 3.
  */
 import { outputPath, type Application, type Job } from '@lockstep/api';
-import { fieldsOf, groupBy, observationsOf, requestBehind } from '@lockstep/test-harness/explain';
+import { fieldsOf, observationsOf, requestBehind } from '@lockstep/test-harness/explain';
 import type {
   Fact,
   FailedRun,
@@ -270,9 +270,8 @@ export class JobRecord {
   /** Gives each line its calls of map, and each task its attempts. */
   #matchAttemptsToTasks(): void {
     const idOf = ({ task, text }: Line): string => `${task.path}\n${text}`;
-    const linesById = new Map<string, Line[]>();
-    for (const equalLines of groupBy(this.lines, idOf)) {
-      linesById.set(idOf(equalLines[0]), equalLines);
+    const linesById = Map.groupBy(this.lines, idOf);
+    for (const equalLines of linesById.values()) {
       for (const line of equalLines) line.copies = equalLines.length;
     }
 

@@ -15,8 +15,8 @@ export function mappedTwice(shuffle: Shuffle): Finding | undefined {
     for (const call of attempt.calls) {
       const { line, hasReturned } = call;
       if (!hasReturned || line === undefined || !line.pairs?.some(([key]) => shuffle.got.has(key))) continue;
-      const calls = [...(callsByLine.get(line) ?? []), call];
-      callsByLine.set(line, calls);
+      const calls = callsByLine.getOrInsert(line, []);
+      calls.push(call);
       if (calls.length <= line.copies) continue;
       return {
         summary: say('mapped twice', { number: line.number, path: line.task.path }),

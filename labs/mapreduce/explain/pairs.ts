@@ -50,11 +50,7 @@ function accountOf(job: JobRecord, attempt: Attempt, before: Pairs): Account {
 /** Groups pairs by their keys. */
 export function byKey(pairs: Iterable<readonly [key: string, value: string]>): Pairs {
   const groups = new Map<string, string[]>();
-  for (const [key, value] of pairs) {
-    const values = groups.get(key) ?? [];
-    values.push(value);
-    groups.set(key, values);
-  }
+  for (const [key, value] of pairs) groups.getOrInsert(key, []).push(value);
   return groups;
 }
 

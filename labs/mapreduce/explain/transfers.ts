@@ -1,5 +1,5 @@
 /* Collects the bytes that a map attempt left on its disk, and those that reached a reduce attempt. */
-import { groupBy, membersOf, type Sent, type Used } from '@lockstep/test-harness/explain';
+import { membersOf, type Sent, type Used } from '@lockstep/test-harness/explain';
 import type { Attempt, File, JobRecord } from './job.ts';
 
 /** Data that reached a reduce attempt, in the reply to a fetch or from its own disk. */
@@ -60,15 +60,14 @@ export function isVerbatim({ file, bytes }: Delivery): boolean {
 /** True if there are deliveries, and each block came exactly twice. */
 export function isEachTwice(deliveries: readonly Delivery[]): boolean {
   const blocks = deliveries.filter(({ bytes }) => bytes.length > 0);
-  const copies = groupBy(blocks, ({ file, bytes }) => `${file?.path} ${bytes.join()}`);
-  return copies.length > 0 && copies.every(({ length }) => length === 2);
+  const copies = Map.groupBy(blocks, ({ file, bytes }) => `${file?.path} ${bytes.join()}`);
+  return copies.size > 0 && copies.values().every(({ length }) => length === 2);
 }
 
 /** Joins the blocks of each file, because a block can end inside a pair. */
 export function streamsOf(deliveries: readonly Delivery[]): Uint8Array[] {
-  const files = deliveries.map(({ file }) => file);
-  const groups = groupBy(deliveries, ({ file }) => String(files.indexOf(file)));
-  return groups.map((blocks) => concat(blocks.map(({ bytes }) => bytes)));
+  const byFile = Map.groupBy(deliveries, ({ file }) => file);
+  return [...byFile.values()].map((blocks) => concat(blocks.map(({ bytes }) => bytes)));
 }
 
 /** A reply carries a file's bytes, or else the pairs as plain data. */

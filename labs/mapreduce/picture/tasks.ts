@@ -133,10 +133,8 @@ export class Tasks {
     this.#taskOfLine = new Map();
     this.maps = splitsOf(job, records).map(({ path, start: offset, lines }, i) => {
       const task = { name: `M${i}`, path, split: { offset, records: lines.length }, attempts: [] };
-      const byLine = this.#taskOfLine.get(path) ?? new Map<string, Task[]>();
-      for (const line of new Set(lines.map(({ text }) => text)))
-        byLine.set(line, [...(byLine.get(line) ?? []), task]);
-      this.#taskOfLine.set(path, byLine);
+      const byLine = this.#taskOfLine.getOrInsertComputed(path, () => new Map());
+      for (const line of new Set(lines.map(({ text }) => text))) byLine.getOrInsert(line, []).push(task);
       return task;
     });
   }

@@ -68,9 +68,7 @@ export function runSequentially(
   const count = (name: string, by = 1): void => void counters.set(name, (counters.get(name) ?? 0) + by);
   const groups = new Map<string, Json[]>();
   const emit = (key: string, value: Json): void => {
-    const values = groups.get(key);
-    if (values === undefined) groups.set(key, [value]);
-    else values.push(value);
+    groups.getOrInsert(key, []).push(value);
   };
   let records = 0;
   for (const input of inputs) {

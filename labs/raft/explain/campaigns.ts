@@ -5,9 +5,9 @@ import {
   describeCall,
   factsOf,
   fieldsOf,
-  groupBy,
   listNodes,
   methodOf,
+  nonEmptyGroups,
   quote,
   roleAt,
   rolesOf,
@@ -47,10 +47,10 @@ export function describeRound(calls: Calls, untilMs: number): Evidence[] {
   if (answered.length === 0) return [describeUnanswered(calls)];
 
   const latestByPeer = new Map(answered.map((call) => [call.to, call]));
-  const byRequest = groupBy([...latestByPeer.values()], ({ value }) => quote(value));
+  const byRequest = nonEmptyGroups([...latestByPeer.values()], ({ value }) => quote(value));
   return byRequest.map((sameRequest) => {
     const [at] = sameRequest;
-    const byReply = groupBy(sameRequest, ({ reply }) => quote(reply?.value));
+    const byReply = nonEmptyGroups(sameRequest, ({ reply }) => quote(reply?.value));
     const replies = byReply.map(describeReply);
     return { at, sentence: say('asked', { node, method, request: quote(at.value), replies }) };
   });

@@ -5,7 +5,7 @@
  * 2. A step that Figure 2 forbids, if the algorithm is Raft.
  * 3. Otherwise, what the contract shows: no leader, a server that is behind, a lost entry, and so on.
  */
-import { factsOf, groupBy, stalledCalls } from '@lockstep/test-harness/explain';
+import { factsOf, firstOfEach, stalledCalls } from '@lockstep/test-harness/explain';
 import type { Explainer, Finding, Stamp } from '@lockstep/test-harness/explain';
 import type { LogRun } from '../src/leads.ts';
 import type { RaftSeen } from '../src/seen.ts';
@@ -53,8 +53,8 @@ function isMistake({ wrong }: Finding): boolean {
 /** Returns one breach of each other kind, without the evidence, which would bury that of the cause. */
 function nameOtherBreaches(breaches: readonly Finding[], cause: Finding | undefined): Finding[] {
   const others = breaches.filter(({ summary }) => summary?.id !== cause?.summary?.id);
-  const byKind = groupBy(others, ({ summary }) => summary?.id);
-  return byKind.map(([{ summary, wrong }]) => ({ summary, wrong }));
+  const examples = firstOfEach(others, ({ summary }) => summary?.id);
+  return examples.map(({ summary, wrong }) => ({ summary, wrong }));
 }
 
 /** Explains a failure from what every replicated log shows: its leaders, its applied entries and its disks. */

@@ -6,10 +6,10 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import {
   factsOf,
-  groupBy,
   IN_FLIGHT_MS,
   leadOf,
   methodOf,
+  nonEmptyGroups,
   observationsOf,
   outagesOf,
   roleAt,
@@ -138,13 +138,13 @@ function highestTermAt(run: LogRun, nodes: readonly NodeId[], atMs: number): num
 /** Returns the last round of requests of each of a few candidates. */
 function lastRounds(run: LogRun, calls: readonly Sent[]): Calls[] {
   const settled = calls.filter(({ atMs }) => atMs < run.endMs - IN_FLIGHT_MS);
-  const byCandidate = groupBy(settled, ({ node }) => node);
+  const byCandidate = nonEmptyGroups(settled, ({ node }) => node);
   // The candidates that have committed most come first, because the others may be rightly rejected.
   const states = new Map(observationsOf(run, 'inspected').map(({ node, seen }) => [node, seen]));
   const commitIndexOf = ([{ node }]: Calls): number => states.get(node)?.commitIndex ?? 0;
   byCandidate.sort((a, b) => commitIndexOf(b) - commitIndexOf(a));
   return byCandidate.slice(0, MAX_CANDIDATES).flatMap((candidateCalls) => {
-    const rounds = groupBy(candidateCalls, (call) => `${call.atMs} ${methodOf(call)}`);
+    const rounds = nonEmptyGroups(candidateCalls, (call) => `${call.atMs} ${methodOf(call)}`);
     // Only a round with replies shows why the candidate lost.
     const answered = rounds.findLast((round) => round.some(({ returned }) => returned !== undefined));
     return answered === undefined ? rounds.slice(-1) : [answered];
@@ -153,7 +153,7 @@ function lastRounds(run: LogRun, calls: readonly Sent[]): Calls[] {
 
 /** Returns a clause about elections that keep colliding, or an empty one if most don't. */
 function describeSplitVotes(run: LogRun, calls: readonly Sent[]): Sentence | '' {
-  const byTerm = groupBy(calls, ({ node, atMs }) => roleAt(run, node, atMs)?.term);
+  const byTerm = nonEmptyGroups(calls, ({ node, atMs }) => roleAt(run, node, atMs)?.term);
   const all = byTerm.length;
   const count = byTerm.filter((termCalls) => hasSimultaneousCandidates(run, termCalls)).length;
   if (all < MIN_REPEATS || 2 * count <= all) return '';

@@ -11,13 +11,13 @@ import {
   describeHolders,
   describeMove,
   fieldsOf,
-  groupBy,
   holdersAt,
   leadOf,
   listNodes,
   messageAt,
   methodOf,
   movesOf,
+  nonEmptyGroups,
   observationsOf,
   restartOf,
   roleAt,
@@ -114,7 +114,7 @@ function describeElection(run: LogRun, entry: Entry, election: Election): Findin
     summary = say('lost/elected', values);
   }
 
-  const phases = groupBy(calls, methodOf).slice(0, MAX_PHASES);
+  const phases = nonEmptyGroups(calls, methodOf).slice(0, MAX_PHASES);
   const rounds = phases.flatMap((phase) => describeRound(phase, wonMs));
   const victory = { at: { node: leader, atMs: wonMs }, sentence: say('elected', values) };
   return [...findings, { summary, evidence: [...rounds, victory] }];
@@ -155,7 +155,7 @@ function describeDrop(run: LogRun, { value, moves }: Entry, drop: Move): Finding
   // In Paxos and Zab, a new leader rebuilds its log from the others' replies, and can drop an entry that way.
   const isOnReply = during?.kind === 'returned';
   if (isOnReply) {
-    const phases = groupBy(campaignOf(run, node, atMs), methodOf);
+    const phases = nonEmptyGroups(campaignOf(run, node, atMs), methodOf);
     // The last phase has the reply itself, which gets its own row below.
     for (const phase of phases.slice(-MAX_PHASES, -1)) evidence.push(...describeRound(phase, atMs));
   }

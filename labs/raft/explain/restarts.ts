@@ -8,8 +8,8 @@ import {
   contains,
   describeWrite,
   factsOf,
-  groupBy,
   isHarmlessLoss,
+  nonEmptyGroups,
   observationsOf,
   restartOf,
 } from '@lockstep/test-harness/explain';
@@ -62,7 +62,7 @@ function lastWritesBefore(run: LogRun, boot: Stamp): Wrote[] {
   const newestFirst = writes
     .filter((write) => write.entries.length > 0 && !isHarmlessLoss(run, write))
     .toReversed();
-  const byKind = groupBy(newestFirst, kindOfWrite);
+  const byKind = nonEmptyGroups(newestFirst, kindOfWrite);
   const vote = forgottenVote(run, boot);
   return byKind.slice(0, MAX_WRITES).map((ofKind) => {
     // If the vote was on the disk, the loss of a later write isn't why the server forgot it.

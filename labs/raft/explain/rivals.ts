@@ -2,7 +2,7 @@
  * Explains two leaders in one term. Any two majorities share a server, so either that server backed both candidates,
  * or one of them counted wrongly. We show both elections, and look for that server.
  */
-import { groupBy, leadOf, listNodes, methodOf, shapeOf } from '@lockstep/test-harness/explain';
+import { leadOf, listNodes, methodOf, nonEmptyGroups, shapeOf } from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Received, Replied, Stamp } from '@lockstep/test-harness/explain';
 import type { LogRun, Rivals } from '../src/leads.ts';
 import { campaignOf, describeRound, isRejection } from './campaigns.ts';
@@ -43,7 +43,7 @@ export function rivals(run: LogRun): Finding[] {
 }
 
 function electionOf(run: LogRun, { node, atMs: wonMs }: Rivals['winners'][number]): Election {
-  const phases = groupBy(campaignOf(run, node, wonMs), methodOf).slice(0, MAX_PHASES);
+  const phases = nonEmptyGroups(campaignOf(run, node, wonMs), methodOf).slice(0, MAX_PHASES);
   const requests: Received[] = [];
   const replies: Replied[] = [];
   for (const { received, returned } of phases.flat()) {

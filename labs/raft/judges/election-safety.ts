@@ -81,8 +81,8 @@ class Restarts {
 
   note(term: number, node: NodeId, boot: number): void {
     this.#boots.set(node, boot);
-    const members = this.#entered.get(term) ?? new Map<NodeId, number>();
-    if (!members.has(node)) this.#entered.set(term, members.set(node, boot));
+    const members = this.#entered.getOrInsertComputed(term, () => new Map());
+    if (!members.has(node)) members.set(node, boot);
   }
 
   blame(term: number): Value {

@@ -132,8 +132,7 @@ function updateTerms(
   node: NodeId,
   seen: Inspected,
 ): ReadonlyMap<number, number> {
-  const terms = logs.get(node) ?? new Map<number, number>();
-  logs.set(node, terms);
+  const terms = logs.getOrInsertComputed(node, () => new Map());
   for (const index of terms.keys()) {
     if (!(index > seen.lastIncludedIndex && index <= seen.lastIndex)) terms.delete(index);
   }

@@ -35,9 +35,7 @@ export function leaderHints(): Judge<RaftSeen> {
       const { term, isLeader, leaderHint: hint } = seen;
       if (isLeader) leaders.set(term, node);
       if (hint !== undefined) {
-        const hints = unchecked.get(term) ?? [];
-        hints.push({ node, atMs, hint });
-        unchecked.set(term, hints);
+        unchecked.getOrInsert(term, []).push({ node, atMs, hint });
       }
       return check(term);
     },

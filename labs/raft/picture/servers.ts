@@ -77,7 +77,7 @@ export class Servers {
       server.applied = seen.applied;
     } else if (seen.kind === 'proposed') {
       this.#store(server, seen);
-      this.accepted.set(seen.index, [...(this.accepted.get(seen.index) ?? []), seen.command]);
+      this.accepted.getOrInsert(seen.index, []).push(seen.command);
     } else if (seen.kind === 'applied') {
       this.#store(server, seen);
       server.applied = seen.index;
@@ -112,7 +112,7 @@ export class Servers {
     if (role === 'candidate') this.#scene.tell(say('asks', { node, term }));
     if (role === 'leader') this.#scene.tell(say('elected', { node, term }), 'good');
     const byTerm = { leader: this.winners, candidate: this.candidates, follower: undefined }[role];
-    byTerm?.set(term, (byTerm.get(term) ?? new Set<NodeId>()).add(node));
+    byTerm?.getOrInsert(term, new Set()).add(node);
     if (term > server.term) server.votedFor = undefined;
     server.role = role;
     server.term = term;

@@ -24,11 +24,11 @@ export class Figure8Watch {
   started({ node, index, term }: Place): boolean {
     const replacedIn = this.#replaced.get(node);
     const isCase = replacedIn !== undefined && term > replacedIn;
-    const earlier = this.#places.get(index) ?? [];
-    for (const place of earlier) {
+    const places = this.#places.getOrInsert(index, []);
+    for (const place of places) {
       if (place.node !== node && place.term < term) this.#replaced.set(place.node, term);
     }
-    this.#places.set(index, [...earlier, { node, index, term }]);
+    places.push({ node, index, term });
     return isCase;
   }
 }

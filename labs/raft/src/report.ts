@@ -19,8 +19,7 @@ export function describeServers(reports: readonly ServerReport[]): readonly Sent
   const groups = new Map<string, { readonly ids: NodeId[]; readonly state: Sentence }>();
   for (const report of reports) {
     const state = describeServer(report);
-    const { ids } = groups.get(String(state)) ?? { ids: [] };
-    groups.set(String(state), { ids: [...ids, report.id], state });
+    groups.getOrInsert(String(state), { ids: [], state }).ids.push(report.id);
   }
   return [...groups.values()].map(({ ids, state }) => say('server', { id: ids, state }));
 }

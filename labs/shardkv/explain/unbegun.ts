@@ -1,4 +1,4 @@
-import { groupBy, type UnbegunFinder } from '@lockstep/test-harness/explain';
+import type { UnbegunFinder } from '@lockstep/test-harness/explain';
 import type { ShardSeen } from '../src/seen.ts';
 import { say } from './words.ts';
 
@@ -37,7 +37,7 @@ export const unbegun: UnbegunFinder<unknown, ShardSeen> = ({ nodes }) => {
 
       // A server's name starts with "g" and the number of its group.
       const servers = nodes.filter((node) => node.startsWith('g'));
-      const groups = groupBy(servers, (node) => /\d+/.exec(node)?.[0]);
+      const groups = [...Map.groupBy(servers, (node) => /\d+/.exec(node)?.[0]).values()];
       if (groups.length <= 1 || crosses(groups)) return false;
       return { sentence: say('no handover', {}), test: 'B/join-leave' };
     },

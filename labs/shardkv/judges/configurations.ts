@@ -20,11 +20,8 @@ interface Pending {
  */
 export function configurations(): Judge<ShardSeen> {
   const histories = new Map<NodeId, History>();
-  const historyOf = (controller: NodeId): History => {
-    const history = histories.get(controller) ?? new History();
-    histories.set(controller, history);
-    return history;
-  };
+  const historyOf = (controller: NodeId): History =>
+    histories.getOrInsertComputed(controller, () => new History());
   return {
     property: 'configurations' satisfies Property,
     observe(seen, moment) {

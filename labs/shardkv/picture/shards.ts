@@ -90,7 +90,7 @@ export class Shards {
   }
 
   isLocked(shard: number): boolean {
-    return this.#undecided.has(shard) || [...this.open.values()].some(({ locks }) => locks.has(shard));
+    return this.#undecided.has(shard) || this.open.values().some(({ locks }) => locks.has(shard));
   }
 
   /** Labels a client's request with its operation, and the reply with what it answers. */

@@ -38,11 +38,9 @@ function exchanges(
   isLast: (method: string, reply: unknown) => boolean,
 ) {
   const calls = of('sent').filter(({ method }) => methods.includes(method));
-  const groups = new Map<string, typeof calls>();
-  for (const call of calls) {
-    const key = JSON.stringify([groupOf(call.node), groupOf(call.to), subjectOf(call.value)]);
-    groups.set(key, [...(groups.get(key) ?? []), call]);
-  }
+  const groups = Map.groupBy(calls, ({ node, to, value }) =>
+    JSON.stringify([groupOf(node), groupOf(to), subjectOf(value)]),
+  );
   return [...groups.values()].flatMap(([first, ...later]) => {
     const last = [first, ...later].find(
       (call) => call?.returned?.isInTime === true && isLast(call.method, call.reply?.value),

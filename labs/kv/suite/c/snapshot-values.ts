@@ -13,9 +13,7 @@ class Clerks {
   readonly #clerks = new Map<string, KvClerk>();
 
   of(client: Client, name: string): KvClerk {
-    const clerk = this.#clerks.get(name) ?? client.makeClerk();
-    this.#clerks.set(name, clerk);
-    return clerk;
+    return this.#clerks.getOrInsertComputed(name, () => client.makeClerk());
   }
 }
 

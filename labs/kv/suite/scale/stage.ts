@@ -70,9 +70,7 @@ export class Stage {
 
   /** Returns a machine's long-lived clerk. */
   clerk(machine: Client): KvClerk {
-    const clerk = this.#clerks.get(machine) ?? machine.makeClerk();
-    this.#clerks.set(machine, clerk);
-    return clerk;
+    return this.#clerks.getOrInsertComputed(machine, () => machine.makeClerk());
   }
 
   /** Gives a machine a new long-lived clerk. */

@@ -95,9 +95,7 @@ export class DrawnClients {
 
   /** Returns a machine's long-lived clerk. */
   staying(machine: Client): KvClerk {
-    const clerk = this.#staying.get(machine) ?? this.make(machine);
-    this.#staying.set(machine, clerk);
-    return clerk;
+    return this.#staying.getOrInsertComputed(machine, () => this.make(machine));
   }
 
   /** Reads the key that {@link news} writes, using a clerk that has already made a read. */

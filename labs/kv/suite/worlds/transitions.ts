@@ -98,9 +98,7 @@ class Workload {
   }
 
   #clerk(machine: Client): KvClerk {
-    const clerk = this.#clerks.get(machine) ?? machine.makeClerk();
-    this.#clerks.set(machine, clerk);
-    return clerk;
+    return this.#clerks.getOrInsertComputed(machine, () => machine.makeClerk());
   }
 }
 

@@ -35,7 +35,7 @@ export const counters = defineTest<Cluster, { inputs: Input[]; places: number[] 
       await cluster.sleep(300);
     }
     await cluster.succeed(2 * (mapMs + reduceMs) + SLACK_MS + 4 * PER_FAILURE_MS);
-    if ([...cluster.watch.mapped.values()].some((calls) => calls > 1)) {
+    if (cluster.watch.mapped.values().some((calls) => calls > 1)) {
       cluster.reached('a map task was executed twice');
     }
   },

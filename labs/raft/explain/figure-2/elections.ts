@@ -173,8 +173,7 @@ function mayBeAhead(server: Server, handling: Handling, candidateLog: EntryId): 
 
 /** Records a vote, and checks that the server hasn't voted for another candidate in that term. */
 function checkSingleVote(model: Model, server: Server, term: number, to: NodeId, at: Step): void {
-  const first = server.votes.get(term) ?? { to, at };
-  server.votes.set(term, first);
+  const first = server.votes.getOrInsertComputed(term, () => ({ to, at }));
   if (first.to === to) return;
   // After a crash, the likely mistake is a vote that wasn't persisted, so we cite that rule.
   const crash = server.crashSince(first.at);

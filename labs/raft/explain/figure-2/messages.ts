@@ -111,12 +111,10 @@ const fieldsCache = new WeakMap<object, Fields>();
 
 function fieldsOf(message: unknown): Fields {
   if (typeof message !== 'object' || message === null) return {};
-  const cached = fieldsCache.get(message);
-  if (cached !== undefined) return cached;
   const normalize = (name: string): string => name.toLowerCase().replaceAll('_', '');
-  const fields = Object.fromEntries(Object.entries(message).map(([name, value]) => [normalize(name), value]));
-  fieldsCache.set(message, fields);
-  return fields;
+  return fieldsCache.getOrInsertComputed(message, () =>
+    Object.fromEntries(Object.entries(message).map(([name, value]) => [normalize(name), value])),
+  );
 }
 
 function valueIn(fields: Fields, pattern: RegExp): unknown {

@@ -78,7 +78,7 @@ function checkCommitAnnounced(model: Model, exchange: Exchange): void {
     summary: say('wrong/not committed', { node: leader.id, index: due.index + model.origin, commit }),
     rule: say('rule/not committed', {}),
     steps: [at.call],
-    isOver: () => [...model.leaderships.values()].some(({ announced }) => announced >= due.index),
+    isOver: () => model.leaderships.values().some(({ announced }) => announced >= due.index),
   });
 }
 

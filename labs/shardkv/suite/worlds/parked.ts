@@ -150,8 +150,7 @@ class Parking {
   /** Has one client's clerk start all operations within `spanMs`. */
   #begin(client: number, operations: readonly Operation[], spanMs = 0): Promise<Begun> {
     return this.#cluster.begin(this.#cluster.client(client), 'many at once', async (machine) => {
-      const clerk = this.#clerks.get(machine) ?? machine.makeClerk();
-      this.#clerks.set(machine, clerk);
+      const clerk = this.#clerks.getOrInsertComputed(machine, () => machine.makeClerk());
       const gapMs = spanMs / operations.length;
       await Promise.all(
         operations.map((operation, i) => machine.sleep(i * gapMs).then(() => operation(clerk))),

@@ -24,8 +24,7 @@ export class ScriptClerk<Clerk extends KvClerk> implements KvClerk {
     this.ask = async <Result>(what: string, operation: (clerk: Clerk) => Promise<Result>) => {
       let answer: { readonly result: Result } | undefined;
       const task = await tasks.begin(client, what, async (machine) => {
-        const clerk = clerks.get(machine) ?? machine.makeClerk();
-        clerks.set(machine, clerk);
+        const clerk = clerks.getOrInsertComputed(machine, () => machine.makeClerk());
         answer = { result: await operation(clerk) };
       });
       await tasks.ended([task], withinMs, say('awaited operation', { operation: what }));

@@ -33,8 +33,7 @@ export function movesOf(run: Facts, text: string): Move[] {
   for (const write of factsOf(run, 'wrote')) {
     const { node, atMs, event, entries, lostMs } = write;
     if (lostMs !== undefined) continue;
-    const keys = keysByNode.get(node) ?? new Set<string>();
-    keysByNode.set(node, keys);
+    const keys = keysByNode.getOrInsertComputed(node, () => new Set());
     const [keyBefore] = keys;
     for (const [key, value] of entries) {
       // An omitted value may or may not have the text, so any answer could be wrong.
@@ -65,10 +64,8 @@ export function holdersAt(moves: readonly Move[], atMs = Infinity): NodeId[] {
 export function deliveriesOf({ facts }: Facts, text: string, node: NodeId): (Received | Returned)[] {
   // A storm repeats a few large messages, which share their copies.
   const hasText = new Map<unknown, boolean>();
-  const carries = ({ value }: { readonly value: unknown }): boolean => {
-    if (!hasText.has(value)) hasText.set(value, contains(value, text));
-    return hasText.get(value) === true;
-  };
+  const carries = ({ value }: { readonly value: unknown }): boolean =>
+    hasText.getOrInsertComputed(value, () => contains(value, text));
   return facts.filter((fact): fact is Received | Returned => {
     if (fact.node !== node) return false;
     if (fact.kind === 'received') return carries(fact.call);

@@ -2,7 +2,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { FailedRun } from '../suite/explainer.ts';
 import type { Lead, Violation } from '../suite/verdict.ts';
-import { groupBy } from '../trace/group-by.ts';
 import type { Fact, Observed, Received, Returned, RunRecord, Stamp } from '../trace/record.ts';
 import { findPart } from './store/data.ts';
 
@@ -18,21 +17,17 @@ export interface Role extends Stamp {
 /** Caches a query for each record. A record can have half a million facts. */
 export function perRun<T>(query: (run: Facts) => T): (run: Facts) => T {
   const results = new WeakMap<object, T>();
-  return (run) => {
-    const result = results.get(run.facts) ?? query(run);
-    results.set(run.facts, result);
-    return result;
-  };
+  return (run) => results.getOrInsertComputed(run.facts, () => query(run));
 }
 
-const factsByKind = perRun(({ facts }) => groupBy(facts, ({ kind }) => kind));
+const factsByKind = perRun(({ facts }) => Map.groupBy(facts, ({ kind }) => kind));
 
 /** Returns the facts of one kind, in order. */
 export function factsOf<Seen, Kind extends Fact['kind']>(
   run: Facts<Seen>,
   kind: Kind,
 ): readonly (Fact<Seen> & { readonly kind: Kind })[] {
-  const facts = factsByKind(run).find(([first]) => first.kind === kind) ?? [];
+  const facts = factsByKind(run).get(kind) ?? [];
   return facts as (Fact<Seen> & { readonly kind: Kind })[];
 }
 

@@ -4,7 +4,7 @@ export type { EndedRun, Unbegun, UnbegunFinder } from '../suite/unbegun.ts';
 export type { Amount, Lead, LostValue, Stall } from '../suite/verdict.ts';
 export { labelOf } from '../suite/verdict.ts';
 export { detailOf } from '../trace/detail.ts';
-export { groupBy } from '../trace/group-by.ts';
+export { firstOfEach, nonEmptyGroups } from '../trace/groups.ts';
 export type {
   Applied,
   Fact,

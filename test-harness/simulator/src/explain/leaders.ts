@@ -6,7 +6,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../text/index.ts';
 import type { Returned, Stamp } from '../trace/record.ts';
-import { groupBy } from '../trace/group-by.ts';
+import { firstOfEach } from '../trace/groups.ts';
 import { say } from './words.ts';
 import { factsOf, roleAt, rolesOf, type Facts, type Role } from './facts.ts';
 
@@ -46,7 +46,7 @@ export function lastConfirmation(
     return hasArrived && group.includes(reply.call.to);
   });
   replies.sort((a, b) => b.call.atMs - a.call.atMs);
-  const latestOfEachPeer = groupBy(replies, ({ call }) => call.to).map(([latest]) => latest);
+  const latestOfEachPeer = firstOfEach(replies, ({ call }) => call.to);
   // The leader itself is part of its majority.
   const peersNeeded = Math.floor(group.length / 2);
   return latestOfEachPeer[peersNeeded - 1];

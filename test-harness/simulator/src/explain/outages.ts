@@ -3,7 +3,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Finding } from '../suite/explainer.ts';
 import { formatMs } from '../text/index.ts';
-import { groupBy } from '../trace/group-by.ts';
+import { nonEmptyGroups } from '../trace/groups.ts';
 import type { Changed, Cut } from '../trace/record.ts';
 import { factsOf, listNodes, perRun, type Facts } from './facts.ts';
 import { say } from './words.ts';
@@ -98,15 +98,15 @@ export function stateOfTheWorld(run: FailedRun<unknown>): Finding[] {
 
 /** Nodes that stopped together share a clause. */
 function describeStops(stops: readonly Outage[], endMs: number): Sentence[] {
-  const groups = groupBy(stops, ({ kind, fromMs }) => `${kind} ${fromMs}`);
+  const groups = nonEmptyGroups(stops, ({ kind, fromMs }) => `${kind} ${fromMs}`);
   return groups.map((group) => say(group[0].kind === 'down' ? 'down' : 'paused', valuesOf(group, endMs)));
 }
 
 /** Nodes that can't send to the same peers are one side of a partition. The smaller side stands for both. */
 function describeCuts(cuts: readonly Outage[], running: readonly NodeId[], endMs: number): Sentence[] {
   // The nodes on the smaller side have lost more links.
-  const cutsBySender = groupBy(cuts, ({ node }) => node).sort((a, b) => b.length - a.length);
-  const sides = groupBy(cutsBySender, (links) => peersOf(links).join());
+  const cutsBySender = nonEmptyGroups(cuts, ({ node }) => node).sort((a, b) => b.length - a.length);
+  const sides = nonEmptyGroups(cutsBySender, (links) => peersOf(links).join());
 
   const described = new Set<string>();
   const clauses: Sentence[] = [];

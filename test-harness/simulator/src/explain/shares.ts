@@ -2,7 +2,7 @@
 import { sizeOf } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { cut } from '../trace/bounded.ts';
-import { groupBy } from '../trace/group-by.ts';
+import { nonEmptyGroups } from '../trace/groups.ts';
 import { OMITTED } from '../trace/record.ts';
 import { say } from './profile/words.ts';
 import { showPath } from './store/data.ts';
@@ -20,7 +20,7 @@ export function largestFirst<T>(
   keyOf: (item: T) => unknown,
   weigh: (item: T) => number = () => 1,
 ): [T, ...T[]][] {
-  const groups = groupBy(items, keyOf).map((group) => ({ group, amount: sumOf(group, weigh) }));
+  const groups = nonEmptyGroups(items, keyOf).map((group) => ({ group, amount: sumOf(group, weigh) }));
   return groups.sort((a, b) => b.amount - a.amount).map(({ group }) => group);
 }
 
@@ -32,8 +32,8 @@ export function kindsOfKeys(keys: readonly string[]): (key: string) => string {
   const kindOf = (key: string): string => cut(key.replace(/\d+/g, '#'), MAX_KEY);
   const folderOf = (kind: string): string => `${kind.slice(0, kind.lastIndexOf('/') + 1)}*`;
   const kinds = new Set(keys.map(kindOf));
-  const kindsByFolder = groupBy([...kinds], folderOf);
-  const crowdedKinds = new Set(kindsByFolder.filter((siblings) => siblings.length > MAX_KINDS).flat());
+  const kindsByFolder = Map.groupBy(kinds, folderOf);
+  const crowdedKinds = new Set([...kindsByFolder.values()].filter(({ length }) => length > MAX_KINDS).flat());
   return (key) => {
     const kind = kindOf(key);
     return crowdedKinds.has(kind) ? folderOf(kind) : kind;

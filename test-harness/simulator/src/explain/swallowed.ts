@@ -1,6 +1,6 @@
 /* Finds errors that the code hid from itself. A `catch` around an RPC also catches a `TypeError` on its reply. */
 import type { Evidence, FailedRun, Finding } from '../suite/explainer.ts';
-import { groupBy } from '../trace/group-by.ts';
+import { firstOfEach } from '../trace/groups.ts';
 import type { Caught } from '../trace/record.ts';
 import { LineIndex } from '../trace/source-lines.ts';
 import { factsOf } from './facts.ts';
@@ -33,8 +33,8 @@ export function swallowedErrors(run: FailedRun<unknown>): Finding[] {
     const isOnPurpose = CREATES_ERROR.test(index.textOf(throwingLine(exception, index)));
     return !isOnPurpose;
   });
-  const byLine = groupBy(swallowed, (exception) => throwingLine(exception, index));
-  return byLine.slice(-MAX_PLACES).map(([first]) => ({ evidence: [describeCaught(first, index)] }));
+  const firsts = firstOfEach(swallowed, (exception) => throwingLine(exception, index));
+  return firsts.slice(-MAX_PLACES).map((first) => ({ evidence: [describeCaught(first, index)] }));
 }
 
 /** Returns the student's line that threw an error. If the stack has none, the line that caught it stands in. */

@@ -87,7 +87,7 @@ export function exactlyOnce<Seen extends Observation>(
         const append = { node, client, key, token, call: now, callMs: nowMs, ret: Infinity };
         appends.set(event.id, append);
         byToken.set(token, append);
-        return addTo(byKey, key, append);
+        return void byKey.getOrInsert(key, []).push(append);
       }
       case 'overwrite':
         return writes.overwrite(event.key, event.value);
@@ -209,10 +209,4 @@ function momentsOf({ node, callMs, retMs }: Append): Occurrence[] {
 function nameOf({ client, callMs, retMs }: Append, token?: string): Sentence {
   const what = token ?? say('exactly once/it', {});
   return say('exactly once/append', { client, what, span: spanOf(callMs, retMs) });
-}
-
-function addTo<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): undefined {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [item]);
-  else list.push(item);
 }

@@ -105,8 +105,7 @@ class MajorityWatch {
     const isFirst = !this.#hasReportedTerm(node);
     const boot = this.#causality.bootOf(node);
     this.#boots.set(node, boot);
-    const terms = this.#terms.get(node) ?? [];
-    this.#terms.set(node, terms);
+    const terms = this.#terms.getOrInsert(node, []);
     if (term <= (terms.at(-1)?.term ?? -1)) return;
     // For the first report, count from the boot. A server may vote or start an election before we can read its term.
     terms.push({ term, mark: isFirst ? boot : this.#causality.mark(node) });

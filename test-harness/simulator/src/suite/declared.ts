@@ -80,7 +80,7 @@ export function testsOf<Script, Settings extends object = Record<string, unknown
       hasChecks: /\bexpect\d*\)?\(/.test(withoutComments(String(run))),
       run: (cluster) => run(cluster as Script),
     };
-    declared.set(part, [...(declared.get(part) ?? []), test]);
+    declared.getOrInsert(part, []).push(test);
   };
 }
 

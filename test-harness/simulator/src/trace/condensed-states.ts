@@ -1,4 +1,3 @@
-import { groupBy } from './group-by.ts';
 import type { TraceEvent } from './event.ts';
 import { shortenOldValues, type StateChange } from './states.ts';
 
@@ -55,8 +54,8 @@ function finalOnlyGroups(changes: readonly StateChange[]): Set<string> {
   const picked = new Set(TRANSIENT);
   const lasting = changes.filter((change) => !picked.has(groupOf(change)));
   let left = lasting.length;
-  for (const group of groupBy(lasting, groupOf).sort((a, b) => b.length - a.length)) {
-    const [name = ''] = group.slice(0, 1).map(groupOf);
+  const largestFirst = [...Map.groupBy(lasting, groupOf)].sort(([, a], [, b]) => b.length - a.length);
+  for (const [name, group] of largestFirst) {
     if (left <= MAX_CHANGES || name === '') continue;
     picked.add(name);
     left -= group.length;
@@ -75,11 +74,11 @@ function finalEvents(events: readonly Event[], opening: number | undefined): rea
 function fairShares(changes: readonly StateChange[]): StateChange[] {
   const idOf = ([, , node, name]: StateChange): string => `${node} ${name}`;
   const held = changes.filter(([, , , , value]) => value !== null);
-  const groups = groupBy(held, (change) => `${change[2]} ${groupOf(change)}`);
-  const share = Math.ceil(MAX_FINAL_VALUES / groups.length);
+  const groups = Map.groupBy(held, (change) => `${change[2]} ${groupOf(change)}`);
+  const share = Math.ceil(MAX_FINAL_VALUES / groups.size);
   const kept = new Set(
-    groups.flatMap((group) =>
-      groupBy([...new Set(group.map(idOf))], (id) => id.replace(/\d+/g, '#'))
+    groups.values().flatMap((group) =>
+      [...Map.groupBy(new Set(group.map(idOf)), (id) => id.replace(/\d+/g, '#')).values()]
         .sort((a, b) => b.length - a.length)
         .flat()
         .slice(-share),

@@ -80,9 +80,7 @@ function simple(value: unknown): string {
   if (typeof value === 'function') return '(function)';
   if (value instanceof Omitted) return `… ${value.count} more …`;
   if (value instanceof Uint8Array) {
-    const hex = Array.from(value.subarray(0, MAX_BYTES), (byte) => byte.toString(16).padStart(2, '0')).join(
-      '',
-    );
+    const hex = value.subarray(0, MAX_BYTES).toHex();
     return `<${value.length} bytes${hex === '' ? '' : `: ${hex}`}${value.length > MAX_BYTES ? '…' : ''}>`;
   }
   if (ArrayBuffer.isView(value)) return `<${value.byteLength} bytes>`;

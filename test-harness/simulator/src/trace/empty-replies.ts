@@ -57,7 +57,7 @@ type Cleared = readonly [method: string, proof: readonly TraceEvent[]];
 function suspectsIn(events: readonly TraceEvent[]): string[] {
   const cleared = clearedIn(events);
   const methods = events.flatMap((event) => replyIn(event)?.method ?? []);
-  return [...new Set(methods)].filter((method) => !cleared.has(method));
+  return [...new Set(methods).difference(cleared)];
 }
 
 function clearedIn(events: readonly TraceEvent[]): ReadonlyMap<string, readonly TraceEvent[]> {

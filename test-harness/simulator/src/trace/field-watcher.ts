@@ -75,8 +75,7 @@ export class FieldWatcher {
     const field = this.#field;
     if (field === undefined || !this.isListening || !(isState || isContainer(value))) return;
     this.#watcher.settle();
-    const isConcerned = this.#declared.get(name) ?? field.concerns(name);
-    this.#declared.set(name, isConcerned);
+    const isConcerned = this.#declared.getOrInsertComputed(name, () => field.concerns(name));
     if (isState) this.#history.has(name, false);
     this.#watcher.quietly(() => {
       if (!isConcerned && !this.#holdsField(value)) return;

@@ -83,8 +83,7 @@ class Links {
   }
 
   add({ from, to }: LinkFault): void {
-    const targets = this.#targets.get(from) ?? new Set();
-    this.#targets.set(from, targets.add(to));
+    this.#targets.getOrInsert(from, new Set()).add(to);
   }
 
   /** Lists two-way links first, then one-way links. Nodes with the same peers are grouped. */

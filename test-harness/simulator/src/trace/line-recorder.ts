@@ -101,8 +101,7 @@ export class LineRecorder {
 
   /** A node's step begins. In an omitted step, we follow only calls and rare changes. */
   begin(node: NodeId, nowMs = 0, isOmitted = false): void {
-    this.#stack.suspended = this.#suspended.get(node) ?? new Map<Frame, number>();
-    this.#suspended.set(node, this.#stack.suspended);
+    this.#stack.suspended = this.#suspended.getOrInsertComputed(node, () => new Map());
     this.#stack.nowMs = nowMs;
     this.#node = node;
     this.#stack.top = this.#stack.message = undefined;
@@ -223,9 +222,9 @@ export class LineRecorder {
     const nameOf = (id: number): string =>
       `${files[Math.floor(id / LINES_PER_FILE)]?.path ?? ''}:${id % LINES_PER_FILE}`;
     const key = ids.join();
-    const lines = this.#named.get(key) ?? [...new Set(ids)].map((id) => ({ id, name: nameOf(id) }));
-    this.#named.set(key, lines);
-    return lines;
+    return this.#named.getOrInsertComputed(key, () =>
+      [...new Set(ids)].map((id) => ({ id, name: nameOf(id) })),
+    );
   }
 
   /** Call this between the delivery of a request and the call of its handler. */
@@ -295,9 +294,7 @@ export class LineRecorder {
 
   /** Returns the student's lines among these places. */
   linesAt(stack: readonly SourcePlace[]): readonly Line[] {
-    let lines = this.#linesAt.get(stack);
-    if (lines === undefined) this.#linesAt.set(stack, (lines = this.#name(this.#idsOf(stack))));
-    return lines;
+    return this.#linesAt.getOrInsertComputed(stack, () => this.#name(this.#idsOf(stack)));
   }
 
   #idsOf(stack: readonly SourcePlace[]): number[] {
@@ -319,8 +316,7 @@ export class LineRecorder {
     const events = this.#entries
       .filter(({ slot: { step } }) => step.ran.size + step.actions.length > 0)
       .map(({ sequence, slot: { step }, action }) => {
-        const index = indexes.get(step) ?? indexes.size;
-        indexes.set(step, index);
+        const index = indexes.getOrInsert(step, indexes.size);
         return [sequence, index, action] as const;
       });
     const branches = new Map<number, number>();

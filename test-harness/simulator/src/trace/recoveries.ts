@@ -7,7 +7,7 @@ import type { NodeId } from '@lockstep/api';
 import { cut } from './bounded.ts';
 import { textIn, type DiskLog, type DiskRead, type DiskWrite } from './disk-log.ts';
 import { detailOf } from './detail.ts';
-import { groupBy } from './group-by.ts';
+import { firstOfEach } from './groups.ts';
 import type { HistoryEntry } from './history.ts';
 import { MAX_PREVIEW, preview } from './preview.ts';
 import { fateOf, holds, isNumbered, isUnique, searchedWords } from './saved-value.ts';
@@ -67,8 +67,7 @@ export class Recoveries {
     const changes = this.#current.get(node)?.changes;
     if (changes !== undefined && changes.length < MAX_RECOVERY) changes.push(change);
 
-    const parts = this.#parts.get(node) ?? new Map<string, HistoryEntry>();
-    this.#parts.set(node, parts);
+    const parts = this.#parts.getOrInsertComputed(node, () => new Map());
     // If a list shrinks or is replaced, we no longer know its elements.
     const whole = name.replace(/\.(?:length|size)$/, '');
     for (const part of parts.keys())
@@ -91,7 +90,7 @@ export class Recoveries {
       for (const old of recovery.before) if (isRestoredBy(old, change)) restored.add(old);
     }
     const missing = recovery.before.filter((old) => !restored.has(old));
-    const readKeys = new Set([...sources.values()].map(({ key }) => key));
+    const readKeys = new Set(sources.values().map(({ key }) => key));
     const isInDoubt = recovery.reads.length === MAX_RECOVERY;
     const fateByValue = new Map(missing.map((old) => [old, fateOf(old, this.#disks, recovery)]));
     const fates = [...fateByValue]
@@ -104,7 +103,7 @@ export class Recoveries {
       // The row of the read says the same.
       .filter(({ kind, write }) => kind !== 'loaded' || !readKeys.has(write?.key ?? ''));
     // A list or a map often loses many values in the same way. The latest stands for them all.
-    const examples = groupBy(fates.toReversed(), ({ kind }) => kind).map(([latest]) => latest);
+    const examples = firstOfEach(fates.toReversed(), ({ kind }) => kind);
     const reads = [...sources].map(([read, write]) => readRow(read, write));
     const isUnexplained = reads.length === 0 && examples.length === 0 && missing.length > 0;
     return [...examples, ...(isUnexplained ? this.#plainReads(recovery) : reads).slice(0, MAX_READ_ROWS)];

@@ -51,9 +51,7 @@ export function summaryOf(
     const part = event.kind === 'deliver' ? readMessage(event) : undefined;
     if (part === undefined) continue;
     const link = say('of a link', { from: part.from, to: part.to, what: nameOf(part) });
-    const known = counts.get(String(link));
-    if (known === undefined) counts.set(String(link), { link, times: 1 });
-    else known.times++;
+    counts.getOrInsert(String(link), { link, times: 0 }).times++;
   }
   const sorted = [...counts.values()].sort((a, b) => b.times - a.times);
   const rest = sorted.slice(MAX_KINDS).reduce((sum, { times }) => sum + times, 0);

@@ -93,8 +93,7 @@ export class Works {
     if (work === undefined) {
       work = { node: event.node, opener: event, events: [], changes: [] };
       this.all.push(work);
-      this.#byNode.set(event.node, this.#byNode.get(event.node) ?? []);
-      this.#byNode.get(event.node)?.push(work);
+      this.#byNode.getOrInsert(event.node, []).push(work);
     }
     work.events.push(event);
     this.#byEvent.set(event.sequence, work);

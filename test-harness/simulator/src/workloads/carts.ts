@@ -179,6 +179,6 @@ function figuresOfSteps(steps: readonly Step[], last: ReadonlySet<string>): Reco
     'stale reads': steps.filter(isStale).length,
     'conflicts that clients had to merge': steps.filter(({ versions }) => versions > 1).length,
     'lost items': inserts.filter(({ thing = '' }) => !removed.has(thing) && !last.has(thing)).length,
-    'removed items that came back': [...removed.keys()].filter((thing) => last.has(thing)).length,
+    'removed items that came back': last.intersection(removed).size,
   };
 }

@@ -206,8 +206,7 @@ export class FactLog {
 
   durable(write: Wrote, batch: Wrote['entries']): void {
     write.durableMs = this.#world.nowUs / 1000;
-    const disk = this.#disks.get(write.node) ?? new Map<string, unknown>();
-    this.#disks.set(write.node, disk);
+    const disk = this.#disks.getOrInsertComputed(write.node, () => new Map());
     for (const [name, value] of batch)
       if (value === undefined) disk.delete(keyOf(write.scope, name));
       else disk.set(keyOf(write.scope, name), value);

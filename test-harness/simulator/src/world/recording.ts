@@ -7,7 +7,6 @@ import type { BoundResult, Exploration, RunPosition, RunResult } from '../suite/
 import type { Lab } from '../suite/types.ts';
 import type { Verdict } from '../suite/verdict.ts';
 import { cutPhrase } from '../trace/bounded.ts';
-import { groupBy } from '../trace/group-by.ts';
 import { OMITTED, type Fact, type RunRecord } from '../trace/record.ts';
 import { Account } from './accounts.ts';
 import { RecordingChooser, type Choice } from './chooser.ts';
@@ -153,7 +152,7 @@ function behaviorsOf(
 ): Pick<RunResult, 'behaviors'> {
   if (behaviors === undefined || world.facts === undefined) return {};
   const { facts } = world.facts.record;
-  const byKind = new Map(groupBy(facts, ({ kind }) => kind).map((group) => [group[0].kind, group]));
+  const byKind = Map.groupBy(facts, ({ kind }) => kind);
   const of = ((kind) => byKind.get(kind) ?? []) as CountedRun['of'];
   const run = { facts, of, servers, settings, faults: Object.fromEntries(world.faults) };
   const counts = Object.entries(behaviors).map(([name, find]) => [name, find(run)] as const);

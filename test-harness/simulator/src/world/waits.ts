@@ -62,8 +62,7 @@ export class EventWaits extends Waits<number, MetEvent> {
    * back, and a function that wakes the script.
    */
   meet(work: NodeWork): { readonly isHeld: boolean; readonly notify: () => void } | undefined {
-    const kind = this.#kinds.get(work.kind) ?? this.#kinds.size;
-    this.#kinds.set(work.kind, kind);
+    const kind = this.#kinds.getOrInsert(work.kind, this.#kinds.size);
     const { node, from } = work;
     for (const { keeps, notify } of this.over(node.id, kind)) {
       const copy = keeps === undefined ? undefined : work.duplicate();

@@ -103,7 +103,7 @@ function leadUpTo(run: FailedRun<unknown>, failure: Moment, stack: string): Find
 }
 
 function fieldsReadBy(stack: string, index: LineIndex): Set<string> {
-  const frames = [...stack.matchAll(FRAME)].slice(0, MAX_FRAMES);
+  const frames = stack.matchAll(FRAME).take(MAX_FRAMES).toArray();
   const lines = frames.map(([, file = '', line]) => index.idOf({ file, line: Number(line) }));
   return new Set(lines.flatMap((line) => fieldsReadAt(index, line)));
 }

@@ -5,7 +5,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { LostValue } from '../../suite/verdict.ts';
-import { groupBy } from '../../trace/group-by.ts';
+import { nonEmptyGroups } from '../../trace/groups.ts';
 import type { Fact, Origin } from '../../trace/record.ts';
 import { methodOf } from '../calls.ts';
 import { describeHolders, movesOf } from '../copies.ts';
@@ -55,7 +55,7 @@ function byTime({ fact: a }: Step, { fact: b }: Step): number {
 
 /** A loop that appends to a file a hundred times gets one row. */
 function groupIntoRows(run: Facts, steps: readonly Step[]): Row[] {
-  return groupBy(steps, ({ fact, kind }) => {
+  return nonEmptyGroups(steps, ({ fact, kind }) => {
     const line = fact.lines?.[0];
     const request = requestBehind(run, fact);
     return [kind, fact.node, line?.id, request?.event].join();

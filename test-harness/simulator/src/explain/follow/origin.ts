@@ -81,8 +81,7 @@ function isAbout(sentence: Phrase, word: string): boolean {
 function erasureOfSnapshot({ saves }: Past): CodeNote | undefined {
   const snapshotKeysByNode = new Map<string, Set<string>>();
   for (const save of saves) {
-    const snapshotKeys = snapshotKeysByNode.get(save.node) ?? new Set<string>();
-    snapshotKeysByNode.set(save.node, snapshotKeys);
+    const snapshotKeys = snapshotKeysByNode.getOrInsertComputed(save.node, () => new Set());
     const [keyBefore] = snapshotKeys;
     for (const [key, value] of save.entries) {
       if (value === undefined) snapshotKeys.delete(key);

@@ -5,7 +5,6 @@
 import type { Phrase } from '@lockstep/sentences';
 import type { Evidence } from '../../suite/explainer.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
-import { groupBy } from '../../trace/group-by.ts';
 import type { Fact, Replied } from '../../trace/record.ts';
 import { leavesOf } from '../store/data.ts';
 import { tokensIn } from './origin.ts';
@@ -31,9 +30,9 @@ export class StepNotes {
     this.#notes = notes;
     const leaves = leavesOf(sentences.map(({ values }) => values));
     this.#namedValues = leaves.map(({ value }) => JSON.stringify(value));
-    for (const repeats of groupBy(notes, pathOf)) {
+    for (const [path, repeats] of Map.groupBy(notes, pathOf)) {
       const times = new Set(repeats.map(({ atMs }) => atMs));
-      this.#stepCounts.set(pathOf(repeats[0]), times.size);
+      this.#stepCounts.set(path, times.size);
     }
   }
 

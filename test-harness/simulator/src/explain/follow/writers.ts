@@ -10,7 +10,7 @@
 import type { Phrase } from '@lockstep/sentences';
 import type { Evidence, FailedRun } from '../../suite/explainer.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
-import { groupBy } from '../../trace/group-by.ts';
+import { firstOfEach } from '../../trace/groups.ts';
 import type { PickedNote } from './notes.ts';
 import { beginsTermOf, originOfData, originOfState, pastOf, type Past } from './origin.ts';
 import { setbackBefore } from './setback.ts';
@@ -71,7 +71,7 @@ function accusationIn({ violation }: FailedRun<unknown>, { wrong, opening }: Sto
 
 /** A setter does what its callers ask. So if the callers differ, one write may be right and the other wrong. */
 function oncePerLine(notes: readonly CodeNote[]): CodeNote[] {
-  return groupBy(notes, ({ stack }) => stack.join()).map(([first]) => first);
+  return firstOfEach(notes, ({ stack }) => stack.join());
 }
 
 function mistakeOf({ wrong, decision }: Story): Moment | undefined {

@@ -121,7 +121,7 @@ function applyRules(story: Story): Found {
   const found = new Map<Work, Evidence>();
   for (const stage of STAGES) {
     // Rules don't follow up minor steps, because those rarely appear in the path.
-    const major = new Map([...found].filter(([, { weight }]) => weight >= MAJOR_WEIGHT));
+    const major = new Map(found.entries().filter(([, { weight }]) => weight >= MAJOR_WEIGHT));
     for (const [ruleWeight, rule] of stage) {
       for (const clue of rule(story, major)) addClue(found, clue, ruleWeight);
     }

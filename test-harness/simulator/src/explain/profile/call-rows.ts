@@ -1,7 +1,7 @@
 /* Makes the rows of a traffic profile: one for each method and line, with notes on what became of its calls. */
 import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun } from '../../suite/explainer.ts';
-import { groupBy } from '../../trace/group-by.ts';
+import { nonEmptyGroups } from '../../trace/groups.ts';
 import type { Replied, Sent } from '../../trace/record.ts';
 import { countOf, fateOf, IN_FLIGHT_MS, methodOf, outageOf } from '../calls.ts';
 import { factsOf } from '../facts.ts';
@@ -38,7 +38,7 @@ export function rowsOf(
   const totalBytes = bytesIn(messages);
   const isForTest = recognizeTestCalls(run);
   const rows: CallRow[] = [];
-  for (const group of groupBy(messages, rowKeyOf)) {
+  for (const group of nonEmptyGroups(messages, rowKeyOf)) {
     const first = callOf(group[0]);
     const [, ...others] = new Set(group.map(callOf));
     const calls: Calls = [first, ...others];

@@ -5,7 +5,7 @@
 import { sizeOf } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun } from '../../suite/explainer.ts';
-import { groupBy } from '../../trace/group-by.ts';
+import { firstOfEach } from '../../trace/groups.ts';
 import { OMITTED, type Sent } from '../../trace/record.ts';
 import { methodOf } from '../calls.ts';
 import { largestFirst, sumOf } from '../shares.ts';
@@ -93,8 +93,8 @@ export function describeRepeats(calls: readonly Sent[], repeats: Repeats, exampl
   const alike = calls.filter((call) => (hasBatch ? batchSizeOf(call) > 0 : batchSizeOf(call) === 0));
   const sent = sumOf(alike, (call) => (call.weight ?? 1) * (hasBatch ? batchSizeOf(call) : 1));
   // Equal requests mostly share one copy in the record, so we need to fingerprint each copy only once.
-  const byRequest = groupBy(alike, ({ value }) => value);
-  const distinct = new Set(byRequest.flatMap(([call]) => fingerprintsOf(call))).size;
+  const requests = firstOfEach(alike, ({ value }) => value);
+  const distinct = new Set(requests.flatMap((call) => fingerprintsOf(call))).size;
 
   const states = [...repeats].map(([repeat, original]) => stateAt(repeat.atMs, original));
   const [commonest] = largestFirst(states, (state) => state);

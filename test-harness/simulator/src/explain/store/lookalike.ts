@@ -4,7 +4,7 @@
  */
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, Finding } from '../../suite/explainer.ts';
-import { groupBy } from '../../trace/group-by.ts';
+import { nonEmptyGroups } from '../../trace/groups.ts';
 import { factsOf } from '../facts.ts';
 import { contains, quote } from '../values.ts';
 import { fingerprint } from './data.ts';
@@ -90,7 +90,7 @@ function explainReusedIds(
 
 /** Returns the fields that no clerk changes between its requests. A clerk's id is among them. */
 function constantPerClerk(fields: readonly string[], requests: readonly Request[]): string[] {
-  const byClerk = groupBy(requests, ({ write }) => write.clerk);
+  const byClerk = nonEmptyGroups(requests, ({ write }) => write.clerk);
   const isConstant = (field: string): boolean =>
     byClerk.every((ofClerk) => ofClerk.every((request) => agreeOn([field], request, ofClerk[0])));
   return fields.filter(isConstant);

@@ -176,10 +176,8 @@ export function explainDivergence(
   for (const snapshot of observationsOf(store.run, 'snapshot taken')) {
     if (snapshot.atMs > untilMs) break;
     const id = `${store.groupOf(snapshot.node).join()} ${snapshot.seen.index}`;
-    const first = firstSnapshots.get(id);
-    if (first === undefined) {
-      firstSnapshots.set(id, snapshot);
-    } else if (fingerprint(first.seen.data) !== fingerprint(snapshot.seen.data)) {
+    const first = firstSnapshots.getOrInsert(id, snapshot);
+    if (first !== snapshot && fingerprint(first.seen.data) !== fingerprint(snapshot.seen.data)) {
       return [compareSnapshots(store, first, snapshot, sources)];
     }
   }

@@ -71,7 +71,7 @@ export class StoreRun {
     const knownEntries = new Set<string>();
     const valueFields = new Map<Operation, string>();
     for (const fact of this.run.facts) {
-      addTo(this.#byNode, fact.node, fact);
+      this.#byNode.getOrInsert(fact.node, []).push(fact);
       if (fact.kind === 'seen') {
         this.#addObservation(fact, operationsById);
       } else if (fact.kind === 'sent' && fact.scope !== RAFT_SCOPE) {
@@ -194,8 +194,8 @@ export class StoreRun {
       const operation = { clerk: seen.client, input: seen.input, called: fact, copies: [] };
       operationsById.set(seen.id, operation);
       this.operations.push(operation);
-      addTo(this.operationsAt, fact, operation);
-      if ('value' in seen.input) addTo(this.#writesByValue, seen.input.value, operation);
+      this.operationsAt.getOrInsert(fact, []).push(operation);
+      if ('value' in seen.input) this.#writesByValue.getOrInsert(seen.input.value, []).push(operation);
     } else if (seen.kind === 'returned' || seen.kind === 'abandoned') {
       const operation = operationsById.get(seen.id);
       if (operation === undefined) return;
@@ -203,7 +203,7 @@ export class StoreRun {
       // A Go clerk reports an unknown outcome as a string.
       if (seen.kind === 'returned' && typeof (seen.output as unknown) !== 'string')
         operation.output = seen.output;
-      addTo(this.operationsAt, fact, operation);
+      this.operationsAt.getOrInsert(fact, []).push(operation);
     }
   }
 
@@ -227,7 +227,7 @@ export class StoreRun {
       if (field !== firstField) continue;
       valueFields.set(write, field);
       write.copies.push(copy);
-      addTo(this.operationsAt, copy, write);
+      this.operationsAt.getOrInsert(copy, []).push(write);
     }
   }
 }
@@ -281,10 +281,4 @@ export function precedes(first: Operation, second: Operation): boolean {
 /** Sorts operations that have returned. */
 export function byReturnTime(a: Operation, b: Operation): number {
   return (a.returned?.atMs ?? 0) - (b.returned?.atMs ?? 0);
-}
-
-function addTo<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [item]);
-  else list.push(item);
 }

@@ -8,7 +8,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, Explainer, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Slow } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
-import { groupBy } from '../../trace/group-by.ts';
+import { firstOfEach } from '../../trace/groups.ts';
 import { isOnlyTimed, type Stamp, type Wait } from '../../trace/record.ts';
 import { methodOf, placeOf } from '../calls.ts';
 import { leadOf } from '../facts.ts';
@@ -157,7 +157,7 @@ function otherSleeps(
     return hasEnded && overlapMs(request, wait) > 0;
   });
   sleeps.sort((a, b) => overlapMs(request, b) - overlapMs(request, a));
-  const longestOfEachKind = groupBy(sleeps, kindOfWait).map(([longest]) => longest);
+  const longestOfEachKind = firstOfEach(sleeps, kindOfWait);
   const shownKinds = shown.map(({ waits }) => kindOfWait(waits[0]));
   return longestOfEachKind
     .filter((sleep) => !shownKinds.includes(kindOfWait(sleep)))

@@ -5,7 +5,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { FailedRun } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
-import { groupBy } from '../../trace/group-by.ts';
+import { firstOfEach } from '../../trace/groups.ts';
 import type { Sent, Wait } from '../../trace/record.ts';
 import { fateOf, IN_FLIGHT_MS, outageOf } from '../calls.ts';
 import { factsOf, leadOf } from '../facts.ts';
@@ -120,7 +120,7 @@ function lastWorkMs(run: FailedRun<unknown>, waits: readonly Wait[]): Map<NodeId
   const nodesWithSender = new Set(open.filter(offersReply).map(({ node }) => node));
   const locks = open.filter(({ on }) => on === 'lock');
   const locksWithoutSender = locks.filter(({ node }) => !nodesWithSender.has(node));
-  for (const [firstLock] of groupBy(locks, ({ node }) => node)) {
+  for (const firstLock of firstOfEach(locks, ({ node }) => node)) {
     const { node, atMs, lines } = firstLock;
     // The sender isn't the lock's holder if a node without such a sender is stuck at the same line.
     if (locksWithoutSender.some((other) => other.lines[0]?.name === lines[0]?.name)) continue;

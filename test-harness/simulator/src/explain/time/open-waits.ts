@@ -7,7 +7,7 @@
  * 3. Put the likely causes first (wait-ranks.ts).
  */
 import type { FailedRun, Finding } from '../../suite/explainer.ts';
-import { groupBy } from '../../trace/group-by.ts';
+import { nonEmptyGroups } from '../../trace/groups.ts';
 import type { Wait } from '../../trace/record.ts';
 import { outageOf } from '../calls.ts';
 import { say } from '../words.ts';
@@ -84,7 +84,7 @@ function ofUnansweredRequest(
 
 /** Groups similar waits, and keeps the groups that fill a good part of the period. */
 function longShares(run: FailedRun<unknown>, period: Period, waits: readonly Wait[]): Share[] {
-  const groups = groupBy(waits, (wait) => {
+  const groups = nonEmptyGroups(waits, (wait) => {
     // A row names the fault that stopped its calls, so they must all have the same one.
     const outage = wait.call && outageOf(run, wait.call);
     return `${kindOfWait(wait)} ${outage?.kind}`;

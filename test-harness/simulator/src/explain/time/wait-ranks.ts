@@ -4,7 +4,7 @@
  */
 import type { FailedRun } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
-import { groupBy } from '../../trace/group-by.ts';
+import { firstOfEach } from '../../trace/groups.ts';
 import { isOnlyTimed, type Wait } from '../../trace/record.ts';
 import { outageOf } from '../calls.ts';
 import { factsOf, leadOf } from '../facts.ts';
@@ -68,7 +68,7 @@ export function mostTelling(
 function longestLockWaits(run: FailedRun<unknown>, shares: readonly Share[]): Wait[] {
   const locks = shares.flatMap(({ waits }) => waits).filter(({ on }) => on === 'lock');
   locks.sort((a, b) => lengthOf(run, b) - lengthOf(run, a));
-  return groupBy(locks, ({ node }) => node).map(([longest]) => longest);
+  return firstOfEach(locks, ({ node }) => node);
 }
 
 function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): number {

@@ -2,7 +2,7 @@
  * Rules that go back from a violation to its causes. A server became the leader because of a vote, which answered a
  * request, which an election timer had sent.
  */
-import { groupBy } from '../../../trace/group-by.ts';
+import { firstOfEach } from '../../../trace/groups.ts';
 import { effectsOf, idOf, isJudgedCall, triggerOf, type Clue, type Found, type Story } from '../story.ts';
 import { factsOf, insideOf, messageOf, type Work } from '../../../trace/works.ts';
 
@@ -41,8 +41,8 @@ export function* overlaps({ works }: Story, found: Found): Iterable<Clue> {
     const during = works
       .ofNode(write.node)
       .filter(({ opener }) => start < opener.sequence && opener.sequence < end);
-    const kinds = groupBy(during.filter(isDelivery), triggerOf);
-    for (const [first] of kinds.slice(0, 2)) yield { work: first };
+    const firsts = firstOfEach(during.filter(isDelivery), triggerOf);
+    for (const first of firsts.slice(0, 2)) yield { work: first };
   }
 }
 

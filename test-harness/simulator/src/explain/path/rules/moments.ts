@@ -59,8 +59,7 @@ function operationsIn(story: Story, mentioned: ReadonlySet<Work>): Map<Work, Ope
     const matches = values.filter((text) => operation.includes(text) || text.includes(operation)).length;
     if (matches === 0) continue;
     const note = say(hasEnded ? 'returns' : 'calls', { operation: phrases.of(operation) });
-    const notes = notesByWork.get(work) ?? [];
-    notesByWork.set(work, [...notes, { note, matches }]);
+    notesByWork.getOrInsert(work, []).push({ note, matches });
   }
   return notesByWork;
 }

@@ -1,5 +1,5 @@
 /* Rules for things that never happened, such as an election that never ends: the network's faults, and the retries. */
-import { groupBy } from '../../../trace/group-by.ts';
+import { firstOfEach } from '../../../trace/groups.ts';
 import { effectsOf, idOf, measuredSince, triggerOf, type Clue, type Found, type Story } from '../story.ts';
 import { isScalesNote } from '../../../trace/hints.ts';
 import { messageOf, type Work } from '../../../trace/works.ts';
@@ -28,9 +28,9 @@ export function* lastRound(story: Story, found: Found): Iterable<Clue> {
   const recent = latestWorks(story);
   const withEffects = recent.filter((work) => effectsOf(story, work).length > 0);
   const deliveries = recent.filter((work) => messageOf(work) !== undefined && !story.isReplication(work));
-  const kinds = groupBy([...withEffects, ...deliveries], triggerOf);
+  const examples = firstOfEach([...withEffects, ...deliveries], triggerOf);
   const room = Math.max(0, MAX_SHOWN - found.size);
-  for (const [work] of kinds.slice(0, room)) yield { work };
+  for (const work of examples.slice(0, room)) yield { work };
 }
 
 /** Returns what the nodes did during the wait or the measurement that failed, latest first. */
