@@ -60,7 +60,7 @@ test('the check against Figure 2 names the rule that a bug breaks', async () => 
   ]);
 });
 
-for (const [i, name] of ['async-loops', 'prevote-whole-log', 'ticks-and-messages'].entries())
+for (const [i, name] of ['async-loops', 'event-driven', 'ticks-and-messages'].entries())
   test(`it is silent on the example ${name}`, async () => {
     const built = await buildFolder(join(REPO_ROOT, 'examples/submissions/raft', name), lab);
     expect(await findingsOf(built, inThisTurn(ALL, i))).toEqual([]);

@@ -11,7 +11,7 @@ import { disguised, STYLES } from '../../grader/test/disguises.ts';
 import { RAFT_STEPS } from '../../site/test/student.ts';
 import { baselineOf } from '../src/grading/baseline.ts';
 import { findLab } from '../src/labs/choose.ts';
-import { recordSolution, workedUpTo } from '../src/labs/worked-parts.ts';
+import { recordSolution, stagesOf, workedUpTo } from '../src/labs/worked-parts.ts';
 import MAPREDUCE_1_5_0 from './fixtures/released-solution-36863eb7.json' with { type: 'json' };
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
@@ -91,6 +91,13 @@ test('a copy of a released solution is noticed after the solution has been rewri
   const { matches } = findMatches([code.subtractFrom(copy).prints], ours, () => false);
   expect(matches.map(({ other, share }) => [known[other]?.title, share])).toEqual([
     ['our worked solution from 1.99.0 up to part A', 1],
+  ]);
+});
+
+test('a copy of an example is noticed after the example has been removed', async () => {
+  const removed = stagesOf(findLab(LABS, 'raft')).find(({ example }) => example !== undefined);
+  expect(await matchesIn('raft', [removed?.files])).toEqual([
+    'our solution in the example prevote-whole-log: 1',
   ]);
 });
 

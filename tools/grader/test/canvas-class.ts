@@ -18,7 +18,7 @@ const EXAMPLES = join(REPO_ROOT, 'examples/submissions/raft');
 /** The expected result of each example. A faulty example still earns the points of the tests that it passes. */
 const EXPECTED: Readonly<Record<string, Expectation>> = {
   'async-loops': { points: 'all' },
-  'prevote-whole-log': { points: 'all' },
+  'event-driven': { points: 'all' },
   'figure-8': { points: { atLeast: 1, atMost: 1000 } },
   'throws-on-start': { points: 'none', reason: 'Cannot read properties of undefined' },
   // On a busy machine it runs out of time before it runs out of memory.

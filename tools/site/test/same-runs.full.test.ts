@@ -1,5 +1,5 @@
 import { discoverLabs, REPO_ROOT } from '@lockstep/runner';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { expectHashesOfNode } from './hashes.ts';
@@ -12,6 +12,27 @@ for (const lab of await discoverLabs())
   test(`the tests of ${lab.id} have the same trace hash as on Node`, async ({ open }) => {
     await expectHashesOfNode((await open('#/course')).page, lab);
   });
+
+for (const lab of ['raft', 'mapreduce'])
+  test(`a ${lab} with today's built-ins and all imports has the terminal's hashes`, async ({
+    open,
+    folder,
+  }) => {
+    const example = join(REPO_ROOT, 'examples/submissions', lab, 'event-driven');
+    const inTerminal = await hashesInTerminal(folder, lab, example);
+    const tab = await open(`#/lab/${lab}`);
+    await tab.upload(...readdirSync(example).map((name) => join(example, name)));
+    expect(await tab.run('*')).toContain(' passed, 0 failed');
+    expect(await tab.hashes()).toEqual(inTerminal);
+  });
+
+async function hashesInTerminal(folder: string, lab: string, impl: string): Promise<object> {
+  await lockstep(folder, 'test', lab, '--impl', impl, ...'--seeds 1 --json runs.json'.split(' '));
+  const { tests } = JSON.parse(readFileSync(join(folder, 'runs.json'), 'utf8')) as {
+    tests: { id: string; runs: { traceHash: string }[] }[];
+  };
+  return Object.fromEntries(tests.map(({ id, runs }) => [id, runs[0]?.traceHash]));
+}
 
 const testOfDownload = testWithFirefox();
 
@@ -28,12 +49,6 @@ testOfDownload(
     const download = await tab.download('Download');
     expect(download.equals(readFileSync(submitted))).toBe(true);
     writeFileSync(join(folder, 'download.zip'), download);
-    await lockstep(folder, ...'test raft --impl download.zip --seeds 1 --json runs.json'.split(' '));
-    const { tests } = JSON.parse(readFileSync(join(folder, 'runs.json'), 'utf8')) as {
-      tests: { id: string; runs: { traceHash: string }[] }[];
-    };
-    expect(await tab.hashes()).toEqual(
-      Object.fromEntries(tests.map(({ id, runs }) => [id, runs[0]?.traceHash])),
-    );
+    expect(await tab.hashes()).toEqual(await hashesInTerminal(folder, 'raft', 'download.zip'));
   },
 );

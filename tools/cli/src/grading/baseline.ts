@@ -58,10 +58,13 @@ async function ourCode(lab: LabInfo, labs: readonly LabInfo[]): Promise<KnownCod
     existsSync,
   )) {
     const name = path.startsWith(examples) ? basename(path) : 'go';
-    const files = await codeOf({ name, path }, lab, labs);
-    known.push({ title: `our solution in the example ${name}`, name: `lockstep-example-${name}`, files });
+    known.push(knownExample(name, await codeOf({ name, path }, lab, labs)));
   }
   return known;
+}
+
+function knownExample(name: string, files: KnownCode['files']): KnownCode {
+  return { title: `our solution in the example ${name}`, name: `lockstep-example-${name}`, files };
 }
 
 /** Returns as many of a path's parent folders as tell it from the other paths, such as `2025/`. */
@@ -121,7 +124,8 @@ function courseGiven(course: string, lab: LabInfo, labs: readonly LabInfo[]): Fi
 }
 
 /** Later steps rewrite earlier ones, so a copy of one part may have little in common with the finished solution. */
-function knownStage({ part, version, files }: Stage): KnownCode {
+function knownStage({ part, version, example, files }: Stage): KnownCode {
+  if (example !== undefined) return knownExample(example, new Map(Object.entries(files)));
   const title = part === undefined ? 'our worked solution' : `our worked solution up to part ${part}`;
   const releasedTitle =
     part === undefined

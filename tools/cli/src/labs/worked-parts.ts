@@ -18,6 +18,8 @@ export interface Stage {
   readonly part?: string;
   /** The version that had this code. Absent for today's code. */
   readonly version?: string;
+  /** Set if this was an example submission, which we have since removed. */
+  readonly example?: string;
   readonly files: Files;
 }
 

@@ -8,7 +8,7 @@ import { quoted } from '../../measure.ts';
 import type { Scenario, Trial } from '../trial.ts';
 
 /** The first design fails the test, and the others pass it. */
-const DESIGNS = ['any-answer', 'async-loops', 'figure-8', 'prevote-whole-log', 'ticks-and-messages'];
+const DESIGNS = ['any-answer', 'async-loops', 'figure-8', 'event-driven', 'ticks-and-messages'];
 
 const SETTINGS = `version: lockstep-grading/1
 seeds: 1
