@@ -1,4 +1,5 @@
 import type { RejectionListener } from '../world/engine.ts';
+import { isObject } from './methods.ts';
 
 /*
  * A browser can't run its microtasks on demand, so the simulation uses this Promise and its own job queue. It queues
@@ -10,7 +11,7 @@ type Handler = ((value: unknown) => unknown) | null | undefined;
 type Settle = (value?: unknown) => void;
 
 /** A promise of any class, with the functions that settle it. */
-interface Capability {
+export interface Capability {
   readonly promise: SimPromise;
   readonly resolve: Settle;
   readonly reject: Settle;
@@ -249,10 +250,6 @@ export class SimPromise {
   }
 }
 Object.defineProperty(SimPromise, 'name', { value: 'Promise' });
-
-function isObject(value: unknown): value is object {
-  return (typeof value === 'object' && value !== null) || typeof value === 'function';
-}
 
 /** Returns the class of the promises that `then` derives from this one. */
 function speciesOf({ constructor }: { readonly constructor: unknown }): unknown {
