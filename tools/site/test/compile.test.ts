@@ -1,6 +1,7 @@
 import { runInThisContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { checkLowered } from '../src/build/lower.ts';
+import { noticesComment, noticesInBundle } from '../../../test-harness/runner/src/bundle/notices.ts';
+import { loweredProgram } from '../src/build/lower.ts';
 import { compile } from '../src/compiler/compile.ts';
 
 const moduleOf = (source: string) => compile('mine', { 'raft.ts': source }, 'raft.ts').modules['raft.ts'];
@@ -44,6 +45,8 @@ test.each([
   ["void import('./raft.ts');", 'raft.ts:1: uses import()'],
   ["require('x');", 'raft.ts:1: uses require()'],
   ['export {};\nawait 1;', 'raft.ts:2: uses await outside an async function'],
+  ['export {};\nawait using x = null;', 'raft.ts:2: uses await outside an async function'],
+  ['for (await using x of []);', 'raft.ts:1: uses await outside an async function'],
 ])('code that the grader refuses is refused with its line: %j', (source, message) => {
   expect(() => jsOf(source)).toThrow(message);
 });
@@ -65,12 +68,30 @@ test('a spread copies a key called __proto__', () => {
   expect(exports['keys']).toEqual(['a', '__proto__', 'b']);
 });
 
+test.each(['async function f() {}', 'x = async () => 1', 'class A { async m() {} }'])(
+  "neither a solution nor a lab's program keeps %j",
+  async (source) => {
+    expect(jsOf(source)).not.toMatch(/\basync\b/);
+    expect(await loweredProgram('lab', source)).not.toMatch(/\basync\b/);
+  },
+);
+
 test.each([
-  'async function f() {}',
-  'x = async () => 1',
-  'class A { async m() {} }',
-  'x = { async *g() {} }',
-])('the build fails if %j is left in the code, and the compiler removes it', (source) => {
-  expect(() => checkLowered('lab', source)).toThrow('lab still has an async function');
-  expect(() => checkLowered('mine', jsOf(`${source}; const text = 'async function';`))).not.toThrow();
+  ['x = { async *g() {} }', 'an async generator'],
+  ['async function f() { for await (const x of y); }', 'a for await'],
+  ['async function f() { await using x = y; }', 'an await using'],
+  ['while (x) try { using y = z; } catch {}', 'a using inside a try inside a loop'],
+])("the build refuses %j in a lab's program, because it would run differently", async (source, what) => {
+  await expect(loweredProgram('lab', source)).rejects.toThrow(`it has ${what}`);
 });
+
+test("a lab's program keeps the notices of its libraries", async () => {
+  const notices = [{ library: 'a 1.0.0', text: 'Copyright\n\n  Ann' }];
+  const js = await loweredProgram('lab', `(() => { using x = f(); })();\n${noticesComment(notices)}`);
+  expect(noticesInBundle(js)).toEqual(notices);
+});
+
+test.each([
+  '{ using x = null; for (const a of [1, 2]); }',
+  'class A { accessor x = 1; } for (const a of [1, 2]);',
+])('the steps of %j are counted', (source) => expect(evaluate(source).steps).toBe(2));

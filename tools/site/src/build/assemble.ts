@@ -15,7 +15,8 @@ import { join } from 'node:path';
 import { DOWNLOAD_LOCK } from '../download-lock.ts';
 import { MODULES_ASSET } from '../formats.ts';
 import { FRAME_SCRIPT } from '../frame.ts';
-import { checkLowered } from './lower.ts';
+import { loweredProgram } from './lower.ts';
+import { TO_BE_LOWERED } from './programs.ts';
 import { SITE_STYLE } from './style.ts';
 
 /** The folder for files whose names contain a content hash. */
@@ -43,7 +44,7 @@ export async function assembleSite(
   };
   const bundling = Object.entries(programs).map(async ([name, program]): Promise<[string, string]> => {
     const js = readFileSync(await bundleOf(program), 'utf8');
-    return [name, program.options?.supported === undefined ? js : checkLowered(name, js)];
+    return [name, program.options === TO_BE_LOWERED ? await loweredProgram(name, js) : js];
   });
   const bundles = new Map(await Promise.all(bundling));
   for (const [name, js] of bundles) add(name, js);

@@ -1,38 +1,58 @@
+/* Compiles our own async code to generators. An async function would use the browser's job queue, and stall a run. */
 import { toNodeModule, type Bundle } from '@lockstep/runner';
-import { parse } from 'acorn';
-import { simple } from 'acorn-walk';
+import { parse, type AnyNode } from 'acorn';
+import { fullAncestor } from 'acorn-walk';
 import type { Code } from '../formats.ts';
-import { WITHOUT_ASYNC } from './programs.ts';
 
-/**
- * Prepares one of our implementations for the site. It compiles async functions to generators, minifies the code and
- * drops the source map.
- */
+const LOOP = /^(For|ForIn|ForOf|While|DoWhile)Statement$/;
+
+/** Prepares one of our implementations for the site. The result is minified, and has no source map. */
 export async function publishedCode(bundle: Bundle): Promise<Code> {
-  const { transform } = await import('esbuild');
   const module =
     `"use strict";${toNodeModule({ ...bundle, map: '' })}` +
     `module.exports = module.exports(require('@lockstep/api'));`;
-  const { code } = await transform(module, {
-    minify: true,
-    format: 'cjs',
-    target: 'es2022',
-    supported: WITHOUT_ASYNC,
-  });
-  return { name: bundle.name, entry: 'index', modules: { index: { js: checkLowered(bundle.name, code) } } };
+  // A solution's compiler is always exact, but it also replaces private fields, which makes the code slower.
+  const js =
+    inexactSyntaxIn(module) === undefined
+      ? module
+      : (await import('../compiler/lower-async.ts')).lowerAsync(module).js;
+  return { name: bundle.name, entry: 'index', modules: { index: { js: await withEsbuild(js) } } };
 }
 
-/**
- * Returns the code unchanged, or throws if it has an async function. An async function would use the browser's own
- * job queue, so the run would stall or go wrong.
- */
-export function checkLowered(name: string, js: string): string {
-  // Parsing is slow, and most programs don't contain the word `async` at all.
-  if (!/\basync\b/.test(js)) return js;
-  simple(parse(js, { ecmaVersion: 'latest' }), {
-    Function: ({ async, start }) => {
-      if (async) throw new Error(`${name} still has an async function: ${js.slice(start, start + 80)}`);
-    },
+/** Prepares a lab's program for its worker. Throws if the program wouldn't behave exactly as on Node. */
+export async function loweredProgram(name: string, js: string): Promise<string> {
+  const found = inexactSyntaxIn(js);
+  if (found !== undefined)
+    throw new Error(`${name} can't run in a browser as it does on Node: it has ${found}`);
+  return withEsbuild(js);
+}
+
+async function withEsbuild(js: string): Promise<string> {
+  const { transform } = await import('esbuild');
+  const supported = { 'async-await': false };
+  return (await transform(js, { minify: true, target: 'es2024', supported, legalComments: 'eof' })).code;
+}
+
+/** Describes the first piece of syntax that esbuild would compile to code with other jobs or other results. */
+function inexactSyntaxIn(js: string): string | undefined {
+  let found: string | undefined;
+  fullAncestor(parse(js, { ecmaVersion: 'latest' }), (node, _, ancestors) => {
+    const what = inexactSyntax(node, ancestors);
+    if (what !== undefined)
+      found ??= `${what} (${js.slice(node.start, Math.min(node.end, node.start + 120))})`;
   });
-  return js;
+  return found;
+}
+
+function inexactSyntax(node: AnyNode, ancestors: readonly AnyNode[]): string | undefined {
+  if ('generator' in node && node.generator && node.async) return 'an async generator';
+  if (node.type === 'ForOfStatement' && node.await) return 'a for await';
+  if (node.type !== 'VariableDeclaration' || !node.kind.endsWith('using')) return undefined;
+  if (node.kind === 'await using') return 'an await using';
+  // esbuild keeps the block's error in a `var`, and would throw it again in each later iteration.
+  const around = ancestors
+    .slice(ancestors.findLastIndex((one) => 'params' in one) + 1)
+    .map(({ type }) => type);
+  const isRetried = around.some((type, index) => LOOP.test(type) && around.includes('TryStatement', index));
+  return isRetried ? 'a using inside a try inside a loop; move it into a function' : undefined;
 }

@@ -2,10 +2,10 @@ import type { LabInfo, Program } from '@lockstep/runner';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
-/** The syntax that must be compiled away, so that the code uses the simulator's own Promise. */
-export const WITHOUT_ASYNC = { 'async-await': false, 'async-generator': false, 'for-await': false } as const;
-
 const SOURCES = './tools/site/src';
+
+/** The options of a program that `loweredProgram` finishes. It must see the syntax as it was written. */
+export const TO_BE_LOWERED = { supported: { using: true } };
 
 function script(name: string, path: string, options: Program['options'] = {}): Program {
   return {
@@ -48,6 +48,6 @@ export function labProgram({ id, folder }: Pick<LabInfo, 'id' | 'folder'>): Prog
     name: `site-lab-${id}`,
     source: lines.join('\n'),
     isForBrowsers: true,
-    options: { supported: WITHOUT_ASYNC },
+    options: TO_BE_LOWERED,
   };
 }

@@ -6,31 +6,20 @@ import ts from 'typescript';
 import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
 import type { Code, Module } from '../formats.ts';
 import { importedModule } from './imported-modules.ts';
+import { everyNode, FILE_NAME, lowerAsync, textOf } from './lower-async.ts';
 
 /** Thrown if the code can't be compiled. The message begins with the file and the line. */
 export class CompileError extends Error {
   override readonly name = 'CompileError';
 }
 
-/** The first pass removes the types. Its target is the grader's, so that both count the same steps. */
+/** The first pass removes the types. Like the grader, it keeps `using`, so that both count the same steps. */
 const WITHOUT_TYPES: ts.CompilerOptions = {
-  target: ts.ScriptTarget.ES2022,
   module: ts.ModuleKind.ES2022,
   useDefineForClassFields: true,
   removeComments: true,
   sourceMap: true,
 };
-
-const WITHOUT_ASYNC: ts.CompilerOptions = {
-  // This is the newest target that compiles async functions to generators. Like the grader, it also replaces `**`.
-  target: ts.ScriptTarget.ES2015,
-  module: ts.ModuleKind.CommonJS,
-  useDefineForClassFields: true,
-  sourceMap: true,
-};
-
-/** TypeScript sees this name for every file. A file called .mts would stay an ES module. */
-const FILE_NAME = 'module.ts';
 
 /**
  * Compiles an entry file and its imports, following the grader's rules for imports. Type errors are ignored.
@@ -121,82 +110,57 @@ function compileModule(
     if (specifier === library) return;
     const found = resolveImport(specifier, path, names);
     if (found.to === 'refusal')
-      refuse(text.search(new RegExp(`['"]${specifier.replace(/\W/g, '\\$&')}['"]`)), found.why);
+      refuse(text.search(new RegExp(`['"]${RegExp.escape(specifier)}['"]`)), found.why);
     if (found.to === 'file' || found.to === 'module') imports[specifier] = found.path;
   };
-  const plain = ts.transpileModule(text, {
-    fileName: FILE_NAME,
-    compilerOptions: { ...WITHOUT_TYPES, experimentalDecorators: hasOldDecorators(sources) },
-    reportDiagnostics: true,
-    transformers: { before: [everyNode((node) => checked(node, refuse))] },
-  });
-  const error = plain.diagnostics?.find(({ file }) => file !== undefined);
-  if (error !== undefined)
-    refuse(error.start ?? 0, ts.flattenDiagnosticMessageText(error.messageText, ' ').replace(/\.$/, ''));
+  const plain = withoutTypes(text, hasOldDecorators(sources), refuse);
   const traced = lines && withLines(plain, { path, text: sources.get(path) ?? '' }, lines);
   const counted = {
     ...traced,
     ...instrumentSteps(traced?.js ?? textOf(plain), 'module'),
     map: plain.sourceMapText ?? '',
   };
-  const lowered = ts.transpileModule(counted.js, {
-    fileName: FILE_NAME,
-    compilerOptions: WITHOUT_ASYNC,
-    transformers: { after: [everyNode((node) => linked(node, link))] },
-  });
   // The first line is "use strict" and isn't in the source map. The worker can therefore add a function header to
   // that line without shifting any source position.
-  return { js: textOf(lowered), map: lowered.sourceMapText ?? '', counted, imports };
+  return { ...lowerAsync(counted.js, link), counted, imports };
 }
 
-function textOf({ outputText }: ts.TranspileOutput): string {
-  return outputText.replace(/\/\/# sourceMappingURL=.*$/, '');
-}
+type Refuse = (position: number, why: string) => never;
 
-function everyNode(change: (node: ts.Node) => ts.Node): ts.TransformerFactory<ts.SourceFile> {
-  return (context) => (file) => {
-    const visit = (node: ts.Node): ts.Node => change(ts.visitEachChild(node, visit, context));
-    return ts.visitEachChild(file, visit, context);
+function withoutTypes(text: string, experimentalDecorators: boolean, refuse: Refuse): ts.TranspileOutput {
+  let hasProposals = false;
+  const visit = (node: ts.Node): ts.Node => {
+    hasProposals ||= ts.isDecorator(node) || ts.isAutoAccessorPropertyDeclaration(node);
+    return checked(node, refuse);
   };
+  const transpile = (target: ts.ScriptTarget): ts.TranspileOutput =>
+    ts.transpileModule(text, {
+      fileName: FILE_NAME,
+      compilerOptions: { ...WITHOUT_TYPES, target, experimentalDecorators },
+      reportDiagnostics: true,
+      transformers: { before: [everyNode(visit)] },
+    });
+  const newest = transpile(ts.ScriptTarget.ESNext);
+  const error = newest.diagnostics?.find(({ file }) => file !== undefined);
+  if (error !== undefined)
+    refuse(error.start ?? 0, ts.flattenDiagnosticMessageText(error.messageText, ' ').replace(/\.$/, ''));
+  // The newest target keeps decorators and `accessor`, but the parser that inserts the steps doesn't know them.
+  return hasProposals ? transpile(ts.ScriptTarget.ES2025) : newest;
 }
 
 /** Rejects the same syntax as the grader. */
-function checked(node: ts.Node, refuse: (position: number, why: string) => never): ts.Node {
+function checked(node: ts.Node, refuse: Refuse): ts.Node {
   if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword)
     refuse(node.end, "uses import(), which a submission can't");
   if (ts.isCallExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === 'require')
     refuse(node.end, "uses require(), which a submission can't");
   const awaits =
-    ts.isAwaitExpression(node) || (ts.isForOfStatement(node) && node.awaitModifier !== undefined);
+    ts.isAwaitExpression(node) ||
+    (ts.isForOfStatement(node) && node.awaitModifier !== undefined) ||
+    (ts.isVariableDeclarationList(node) &&
+      (node.flags & ts.NodeFlags.BlockScoped) === ts.NodeFlags.AwaitUsing);
   const owner = awaits ? ts.findAncestor(node, ts.isFunctionLike) : undefined;
   if (awaits && (owner === undefined || !(ts.getCombinedModifierFlags(owner) & ts.ModifierFlags.Async)))
     refuse(node.getStart(), 'uses await outside an async function');
-  return node;
-}
-
-/** Resolves the remaining imports, and restores object spread syntax. */
-function linked(node: ts.Node, link: (specifier: string) => void): ts.Node {
-  const { factory } = ts;
-  if (!ts.isCallExpression(node)) return node;
-  const { expression: callee, arguments: args } = node;
-  const [first] = args;
-  if (
-    ts.isIdentifier(callee) &&
-    callee.text === 'require' &&
-    first !== undefined &&
-    ts.isStringLiteral(first)
-  )
-    link(first.text);
-  // TypeScript compiles a spread to Object.assign, which would call the setter for a key named `__proto__`.
-  if (
-    callee.pos < 0 &&
-    ts.isPropertyAccessExpression(callee) &&
-    callee.name.text === 'assign' &&
-    ts.isIdentifier(callee.expression) &&
-    callee.expression.text === 'Object'
-  )
-    return factory.createParenthesizedExpression(
-      factory.createObjectLiteralExpression(args.map((part) => factory.createSpreadAssignment(part))),
-    );
   return node;
 }
