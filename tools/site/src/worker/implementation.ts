@@ -11,11 +11,10 @@ import type { Implementation } from '@lockstep/simulator/suite';
 import { CallStack } from '@lockstep/simulator/trace';
 import type { Code } from '../formats.ts';
 import { HELPERS } from './helpers.ts';
-import { evaluateAs, framesOf } from './scripts.ts';
+import { framesOf, functionOf, type Evaluate } from './scripts.ts';
 import type { Watchdog } from './watchdog.ts';
 
 type Exports = Readonly<Record<string, unknown>>;
-type Evaluate = (...globals: readonly unknown[]) => void;
 
 /** Line and column start at 1. */
 type Position = Parameters<typeof positionWithout>[0];
@@ -46,14 +45,12 @@ export function implementationOf(code: Code, label: string, watchdog: Watchdog):
   const names = ['exports', 'module', 'require', 'globalThis'];
   const parameters = [...names, ...Object.keys(common), ...globals.ownNames].join(',');
   const compiled = new Map<string, Evaluate>();
-  const compile = (path: string): Evaluate => {
+  const compileOnce = (path: string): Evaluate => {
     const { js = '', counted } = code.modules[path] ?? {};
     const inserted = [counted?.stepName ?? [], counted?.enterName ?? []].flat().join(',');
-    const text = `(function(${parameters},${inserted}){"use strict";${js}\n})`;
-    const made = compiled.get(path) ?? (evaluateAs(urlOf(label, path), text) as Evaluate);
-    compiled.set(path, made);
-    return made;
+    return functionOf(urlOf(label, path), `${parameters},${inserted}`, js);
   };
+  const compile = (path: string): Evaluate => compiled.getOrInsertComputed(path, compileOnce);
   watchdog.watch(describeStack);
   // Each module numbers its places from zero, and the counter tells them apart by this function.
   const steps = new Map(

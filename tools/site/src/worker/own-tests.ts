@@ -4,7 +4,7 @@ import { OWN_PART, takeDeclaredParts, type Part, type RunOptions } from '@lockst
 import type { Code } from '../formats.ts';
 import { HELPERS } from './helpers.ts';
 import { frameReader, urlOf } from './implementation.ts';
-import { evaluateAs, framesOf } from './scripts.ts';
+import { framesOf, functionOf } from './scripts.ts';
 import type { Watchdog } from './watchdog.ts';
 
 const LABEL = 'tests';
@@ -56,9 +56,7 @@ export function loadOwnTests(code: Code, kit: object, watchdog: Watchdog): OwnTe
       return target === undefined ? (specifier === '@lockstep/api' ? api : kit) : load(target);
     };
     const names = ['exports', 'module', 'require', counted?.stepName ?? '_', ...Object.keys(globals)];
-    // The inner function lets a test declare a variable with a global's name.
-    const text = `(function(${names.join()}){(function(){"use strict";${js}\n}).call(this)})`;
-    const evaluate = evaluateAs(urlOf(LABEL, path), text) as (...given: unknown[]) => void;
+    const evaluate = functionOf(urlOf(LABEL, path), names.join(), js);
     evaluate.call(
       HELPERS,
       module.exports,

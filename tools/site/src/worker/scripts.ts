@@ -18,8 +18,17 @@ const RESULT = 'lockstepScript';
 
 const namesByUrl = new Map<string, string>();
 
+/** Runs a module's code with the values of its globals. */
+export type Evaluate = (...globals: readonly unknown[]) => void;
+
+/** Turns a compiled module into a function whose parameters are the module's globals. */
+export function functionOf(name: string, parameters: string, js: string): Evaluate {
+  // The inner block lets the module declare a name that is also a global, such as a class `Event`.
+  return evaluateAs(name, `(function(${parameters}){"use strict";{${js}\n}})`) as Evaluate;
+}
+
 /** Returns the value of an expression. */
-export function evaluateAs(name: string, expression: string): unknown {
+function evaluateAs(name: string, expression: string): unknown {
   if (HAS_SOURCE_URLS) return evaluate(`${expression}\n//# sourceURL=${name}`);
   const url = URL.createObjectURL(new Blob([`this.${RESULT}=${expression}`], { type: 'text/javascript' }));
   namesByUrl.set(url, name);
@@ -32,7 +41,7 @@ export function evaluateAs(name: string, expression: string): unknown {
   }
 }
 
-/** Returns an error's stack frames, with the names that {@link evaluateAs} was given. */
+/** Returns an error's stack frames, with the names that {@link functionOf} was given. */
 export function framesOf({ stack = '' }: Error): string[] {
   return stack.replace(/blob:\S+?(?=:\d+:\d+$)/gm, (url) => namesByUrl.get(url) ?? url).split('\n');
 }
