@@ -53,7 +53,13 @@ test('a page is one small file that loads nothing', async () => {
   expect(statSync(FILE).size).toBeLessThan(1_000_000);
   const page = await renderRunPage(view);
   expect(page).toContain(`default-src 'none'`);
-  expect(page).not.toMatch(/(src|href)=/);
+  // core-js has an assignment `iframe.src=` for Internet Explorer, which is no attribute.
+  expect(page).not.toMatch(/(?<!\.)src=|href=/);
+});
+
+test("a page calls no built-in that only the site's pages add to a browser", async () => {
+  const added = /\b(isError|RegExp\.escape|(to|from|setFrom)(Hex|Base64)|Promise\.try|DisposableStack)\b/;
+  expect(added.exec(await renderRunPage(view))?.[0]).toBeUndefined();
 });
 
 test('a page carries the license of the library that it embeds', async () => {

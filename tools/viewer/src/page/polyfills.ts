@@ -2,7 +2,6 @@
  * Adds the built-ins of Node 26 that the viewer uses and that Safari 18, Firefox 140 or Chrome 130 lacks. Import this
  * module first. Every failure's page embeds it, so the site has its own, longer list.
  */
-import 'core-js/modules/es.error.is-error.js';
 import 'core-js/modules/es.iterator.constructor.js';
 import 'core-js/modules/es.iterator.drop.js';
 import 'core-js/modules/es.iterator.every.js';
@@ -18,7 +17,5 @@ import 'core-js/modules/es.iterator.take.js';
 import 'core-js/modules/es.iterator.to-array.js';
 import 'core-js/modules/es.map.get-or-insert.js';
 import 'core-js/modules/es.map.get-or-insert-computed.js';
-import 'core-js/modules/es.regexp.escape.js';
-import 'core-js/modules/es.uint8-array.from-base64.js';
 import 'core-js/modules/es.weak-map.get-or-insert.js';
 import 'core-js/modules/es.weak-map.get-or-insert-computed.js';
