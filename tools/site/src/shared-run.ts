@@ -1,6 +1,6 @@
 import { SOURCE_PATH } from '@lockstep/handouts/files';
 import { excessInRun, FIRST_ISSUE_ONLY } from '@lockstep/simulator/failure';
-import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate';
+import { deflateSync, Inflate, strToU8 } from 'fflate';
 import * as z from 'zod';
 
 /** The format of a run that is shared as a file or a link. */
@@ -56,8 +56,8 @@ export class NotASharedRun extends Error {
  * never send to the server.
  */
 export function linkTo(address: string, run: SharedRun): string {
-  const text = btoa(strFromU8(deflateSync(strToU8(JSON.stringify(run)), { level: 9 }), true));
-  return `${address.replace(/#.*/s, '')}${LINK}${text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
+  const packed = deflateSync(strToU8(JSON.stringify(run)), { level: 9 });
+  return `${address.replace(/#.*/s, '')}${LINK}${packed.toBase64({ alphabet: 'base64url', omitPadding: true })}`;
 }
 
 /**
@@ -72,7 +72,7 @@ export function parseLink(link: string): SharedRun | undefined {
     throw new NotASharedRun(`is longer than ${LINK_LIMITS.mib} MiB; share the run as a file`);
   let json: unknown;
   try {
-    json = parseJson(unpack(strToU8(atob(data.replaceAll('-', '+').replaceAll('_', '/')), true)));
+    json = parseJson(unpack(Uint8Array.fromBase64(data, { alphabet: 'base64url' })));
   } catch (error) {
     if (error instanceof NotASharedRun) throw error;
     throw new NotASharedRun('is incomplete; some chat programs cut long links, so ask for the run as a file');

@@ -1,4 +1,5 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
+import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { pack } from './columns.ts';
@@ -33,10 +34,7 @@ export async function serveRun(view: RunView, runs: RunServer): Promise<Serving>
       send(response, 500, 'text/plain', error instanceof Error ? error.message : String(error)),
     );
   });
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(0, '127.0.0.1', resolve);
-  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
   return { url: `http://${hostOf(server)}/?token=${token}`, server };
 }
 

@@ -16,8 +16,7 @@ const REELS = new WeakMap<Take, Reel>();
 
 /** Returns the pieces and the messages in flight at one time. */
 export function thingsAt(take: Take, atMs: number): Thing[] {
-  const reel = REELS.get(take) ?? new Reel(take.film);
-  REELS.set(take, reel);
+  const reel = REELS.getOrInsertComputed(take, () => new Reel(take.film));
   const flying = take.messages
     .filter((one) => one.atMs <= atMs && atMs < goneAt(one))
     .map((one) => ({ ...one, kind: 'message', label: labelOf(take, one.id) }));

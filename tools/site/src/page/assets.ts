@@ -35,9 +35,7 @@ export function loadText(name: string): Promise<string> {
     texts.delete(name);
     throw new Error(say("Couldn't load {1}. Check your connection and reload the page.", name));
   };
-  const loading = texts.get(name) ?? withPriority(download());
-  texts.set(name, loading);
-  return loading;
+  return texts.getOrInsertComputed(name, () => withPriority(download()));
 }
 
 /** Keeps the offline copy from competing with a download. The download itself never waits for the lock. */

@@ -52,13 +52,11 @@ async function withRunner(
   { subject, labs, signal }: RunOrder,
   work: (runner: Runner) => Promise<unknown>,
 ): Promise<void> {
-  const runner = new Runner(subject.lab, await stackOf(subject, labs, say('your code')));
+  using runner = new Runner(subject.lab, await stackOf(subject, labs, say('your code')));
   signal.addEventListener('abort', () => runner.close());
   try {
     if (!signal.aborted) await work(runner);
   } catch (error) {
     if (!signal.aborted) throw error;
-  } finally {
-    runner.close();
   }
 }

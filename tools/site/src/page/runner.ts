@@ -147,6 +147,10 @@ export class Runner {
     this.#end(say('Stopped.'));
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   #enqueue<T>(name: string, ask: (worker: Remote<LabWorker>) => Promise<T>): Promise<T> {
     const running = this.#queue.then(() => this.#askNow(name, ask));
     this.#queue = running.catch(() => undefined);

@@ -43,9 +43,11 @@ export async function perform(given: unknown, script: Script, happenings: Happen
     script.moves.map((one, i) => ({ ...one, move: i })),
   )) {
     await wait(atMs);
-    const key = JSON.stringify(via);
-    if (via !== undefined && !targets.has(key)) targets.set(key, invoke(cluster, via));
-    const result = invoke(via === undefined ? cluster : targets.get(key), call);
+    const target =
+      via === undefined
+        ? cluster
+        : targets.getOrInsertComputed(JSON.stringify(via), () => invoke(cluster, via));
+    const result = invoke(target, call);
     note(result instanceof Promise ? 'begun' : 'made', move);
     if (!(result instanceof Promise)) continue;
     void result.then(

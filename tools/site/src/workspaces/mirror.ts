@@ -16,8 +16,7 @@ export class Mirror {
   update({ heads, summaries, fields }: Reading): void {
     for (const [workspace, head] of heads) this.#heads.set(workspace, head);
     for (const [workspace, summary] of summaries) this.#summaries.set(workspace, summary);
-    for (const one of fields)
-      this.#notes.set(one.name, (this.#notes.get(one.name) ?? new Map<string, Field>()).set(one.field, one));
+    for (const one of fields) this.#notes.getOrInsert(one.name, new Map()).set(one.field, one);
   }
 
   /** Returns a workspace's current code. */

@@ -277,8 +277,7 @@ export class Drawing {
     }
     for (const message of bursts.flatMap(({ messages }) => (messages.length < BURST ? messages : []))) {
       const colour = this.#colourOf(message);
-      let stroke = strokes.get(colour);
-      if (stroke === undefined) strokes.set(colour, (stroke = new Path2D()));
+      const stroke = strokes.getOrInsertComputed(colour, () => new Path2D());
       this.#arrow(stroke, message, this.#x(message.sentUs), this.#x(message.endUs), bursts.length < 1500);
     }
     context.lineWidth = 1;

@@ -24,7 +24,7 @@ export function rivalsIn(run: Pick<Run, 'view' | 'roles' | 'role' | 'endUs'>): M
     if (other === undefined || other.lane === span.lane) continue;
     if (span.fromUs >= other.toUs && span.fromUs < run.endUs) continue;
     rivals.set(span, span.fromUs);
-    if (!rivals.has(other)) rivals.set(other, span.fromUs <= other.toUs ? span.fromUs : other.fromUs);
+    rivals.getOrInsert(other, span.fromUs <= other.toUs ? span.fromUs : other.fromUs);
   }
   return rivals;
 }

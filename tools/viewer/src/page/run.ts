@@ -76,11 +76,7 @@ export class Run {
     for (const [i, { events }] of this.steps.entries())
       for (const { sequence } of events) this.#stepOfEvent.set(sequence, i);
     this.#causes = this.steps.map((step) => (works.isScripted(step) ? -1 : this.stepOf(step.opener.parent)));
-    for (const [i, cause] of this.#causes.entries()) {
-      const effects = this.#effects.get(cause);
-      if (effects === undefined) this.#effects.set(cause, [i]);
-      else effects.push(i);
-    }
+    for (const [i, cause] of this.#causes.entries()) this.#effects.getOrInsert(cause, []).push(i);
     this.lines = new LineIndex(view.lines);
     this.history = new History(view.states);
     this.messages = [...this.#findMessages(), ...this.#findPackets()];
@@ -258,8 +254,7 @@ export class Run {
   #findOperations(): Run['operations'] {
     const busyUntil = new Map<number, number[]>();
     return this.#spansOf((name) => name.startsWith('operations/')).map((span) => {
-      const rows = busyUntil.get(span.lane) ?? [];
-      busyUntil.set(span.lane, rows);
+      const rows = busyUntil.getOrInsert(span.lane, []);
       const free = rows.findIndex((untilUs) => untilUs <= span.fromUs);
       const row = free < 0 ? rows.length : free;
       rows[row] = span.toUs;

@@ -128,7 +128,7 @@ function Listing({ run, code, shown, onShow, onLine }: ListingProps): VNode {
     ...code.actions.flatMap(({ kind, stack }) => (kind === 'fired' ? [] : stack)),
   ]);
   const firstIn = (path: string): number | undefined =>
-    [...marked].find((id) => lines.placeOf(id).file === path);
+    marked.values().find((id) => lines.placeOf(id).file === path);
   const tags = tagsOf(code);
   const firstId = lines.idOf({ file, line: 1 });
   return (
@@ -189,7 +189,7 @@ function tagsOf({ actions, partly, devices }: StepCode): Map<number, Set<string>
     kind,
     stack: [id = 0],
   } of actions)
-    tags.set(id, (tags.get(id) ?? new Set<string>()).add(devices?.get(id) || labelOf(kind)));
+    tags.getOrInsert(id, new Set()).add(devices?.get(id) || labelOf(kind));
   return tags;
 }
 

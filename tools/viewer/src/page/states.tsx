@@ -194,10 +194,10 @@ interface CardProps {
 
 function NodeCard({ run, node, held, before, atUs, writers, isActive, isDown, children }: CardProps): VNode {
   const groups = groupsOf(held, before);
-  const role = [...held].find(([name]) => isRoleState(name))?.[1];
-  const isRival = [...run.rivals].some(
-    ([{ lane, text }, sinceUs]) => lane === run.lane(node) && text === role && sinceUs <= atUs,
-  );
+  const role = held.entries().find(([name]) => isRoleState(name))?.[1];
+  const isRival = run.rivals
+    .entries()
+    .some(([{ lane, text }, sinceUs]) => lane === run.lane(node) && text === role && sinceUs <= atUs);
   const dark = matchMedia('(prefers-color-scheme: dark)').matches;
   return (
     <article class={isActive ? 'node active' : 'node'}>
@@ -230,14 +230,10 @@ function NodeCard({ run, node, held, before, atUs, writers, isActive, isDown, ch
 
 /** Groups the names of a node's values, including those that the last step removed. */
 function groupsOf(held: Held, before: Held): Map<string, string[]> {
-  const groups = new Map<string, string[]>();
-  for (const name of new Set([...held.keys(), ...before.keys()])) {
-    if (isRoleState(name) || name === 'machine/down' || name === RECEIVED) continue;
-    const group = name.slice(0, Math.max(0, name.indexOf('/')));
-    const names = groups.get(group);
-    if (names === undefined) groups.set(group, [name]);
-    else names.push(name);
-  }
+  const names = new Set([...held.keys(), ...before.keys()])
+    .values()
+    .filter((name) => !isRoleState(name) && name !== 'machine/down' && name !== RECEIVED);
+  const groups = Map.groupBy(names, (name) => name.slice(0, Math.max(0, name.indexOf('/'))));
   const rank = (group: string): number => LAST.indexOf(group);
   return new Map([...groups].sort(([a], [b]) => rank(a) - rank(b)));
 }

@@ -19,18 +19,14 @@ export async function passesOnOurCode(
   signal: AbortSignal,
 ): Promise<boolean> {
   const tests = await (await loadCompiler()).compileTests('', { 'tests/saved.lockstep.ts': text }, lab);
-  const runner = new Runner(lab, { ...(await stackOf({ lab }, labs, '')), tests });
+  using runner = new Runner(lab, { ...(await stackOf({ lab }, labs, '')), tests });
   signal.throwIfAborted();
   signal.addEventListener('abort', () => runner.close());
-  try {
-    for (const { id } of await runner.ownTests()) {
-      for (const seed of SEEDS) {
-        const { verdict } = await runner.run({ test: id, seed }, false);
-        if (verdict.status !== 'pass') return false;
-      }
+  for (const { id } of await runner.ownTests()) {
+    for (const seed of SEEDS) {
+      const { verdict } = await runner.run({ test: id, seed }, false);
+      if (verdict.status !== 'pass') return false;
     }
-    return true;
-  } finally {
-    runner.close();
   }
+  return true;
 }
