@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { expectLanguageOfNode } from './hashes.ts';
 import { lockstep } from './tab.ts';
 import { testIn } from './visit.ts';
 
@@ -15,4 +16,8 @@ test('code that fails on the site shows its timeline, and its run has the same t
   await tab.timeline();
   writeFileSync(join(folder, 'run.json'), await tab.download('Download this run', '//main'));
   expect((await lockstep(folder, 'replay', 'run.json')).out).toContain('the same as in the browser');
+});
+
+test('a solution that uses the whole language has the same trace as in the terminal', async ({ open }) => {
+  await expectLanguageOfNode((await open('#/course')).page);
 });
