@@ -4,7 +4,7 @@ import { full } from 'acorn-walk';
 /** Built-in methods that copy the array that they return, as one block. */
 const COPIERS = 'concat keys reverse slice toReversed values with';
 /** Built-in methods that build their result piece by piece, which is slower. */
-const BUILDERS = 'entries fill flat from join parse sort split stringify toSorted';
+const BUILDERS = 'entries fill flat from join parse sort split stringify toArray toSorted';
 
 /** An expression that allocates. The cost of an `object` doesn't depend on its length. */
 export interface Allocation {

@@ -14,11 +14,13 @@ export interface Change {
   readonly key?: AnyNode | undefined;
 }
 
-const ENTRY_METHODS = ['set', 'add', 'delete'];
+/** Once these have run, `get` with the same key reads the same entry. */
+const INSERTING_METHODS = ['getOrInsert', 'getOrInsertComputed'];
+const ENTRY_METHODS = ['set', 'add', 'delete', ...INSERTING_METHODS];
 const SIZE_METHODS = ['pop', 'shift', 'unshift', 'clear'];
 const IN_PLACE_METHODS = ['splice', 'sort', 'reverse', 'fill', 'copyWithin'];
 /** These return a new array, so changing their result changes no state. */
-const COPYING_METHODS = ['slice', 'map', 'filter', 'concat', 'from', 'keys', 'values', 'entries'];
+const COPYING_METHODS = ['slice', 'map', 'filter', 'concat', 'from', 'keys', 'values', 'entries', 'toArray'];
 const READ_METHODS = ['get', 'at'];
 
 /** Returns what an expression changes itself, apart from the expressions inside it. */
@@ -84,13 +86,13 @@ export function probeOf(
   js: string,
   held: string,
 ): { name: string; probe: string } {
-  const textOf = (node: AnyNode): string => (node === key ? held : js.slice(node.start, node.end));
+  const textOf = (node: AnyNode): string => (node === key ? held : readerOf(node, js));
   const keys: string[] = [];
   const pathOf = (node: AnyNode): string => {
     if (node.type === 'MemberExpression' && !node.computed) return `${pathOf(node.object)}.${nameOf(node)}`;
     if (node.type !== 'MemberExpression' && node.type !== 'CallExpression') return nameOf(node);
     const isCall = node.type === 'CallExpression';
-    const outer = pathOf(isCall ? node.callee : node.object);
+    const outer = pathOf(isCall ? node.callee : node.object).replace(/\.getOrInsert(?:Computed)?$/, '.get');
     const inner = isCall ? node.arguments[0] : node.property;
     if (inner === undefined) return `${outer}()`;
     keys.push(textOf(inner));
@@ -102,7 +104,34 @@ export function probeOf(
   const isPart = how === 'value' && !isInPlace && target.type === 'MemberExpression';
   const detail = how === 'entry' ? held : isPart ? textOf(target.object) : 'void 0';
   const values = [read, ...keys, detail, startsAtThis(target) ? 'this' : 'void 0'];
-  return { name, probe: isRepeatable(base) ? `()=>[${values.join()}]` : 'void 0' };
+  return { name, probe: isReadable(base) ? `()=>[${values.join()}]` : 'void 0' };
+}
+
+/** Returns the map and the key, if an expression is a call such as `map.getOrInsert(key, [])`. */
+function insertionBy(node: AnyNode): { map: AnyNode; key: AnyNode } | undefined {
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return undefined;
+  const [key] = node.arguments;
+  return key && INSERTING_METHODS.includes(nameOf(node.callee))
+    ? { map: node.callee.object, key }
+    : undefined;
+}
+
+/** True if {@link readerOf} can read a target without changing anything. */
+function isReadable(node: AnyNode): boolean {
+  const insertion = insertionBy(node);
+  if (insertion !== undefined) return isReadable(insertion.map) && isRepeatable(insertion.key);
+  const isField =
+    node.type === 'MemberExpression' && !node.computed && node.loc?.start.line === node.loc?.end.line;
+  return isField ? isReadable(node.object) : isRepeatable(node);
+}
+
+/** Returns an expression's text, with `get` in place of each method that would insert an entry. */
+function readerOf(node: AnyNode, js: string): string {
+  const insertion = insertionBy(node);
+  if (insertion !== undefined) return `${readerOf(insertion.map, js)}.get(${readerOf(insertion.key, js)})`;
+  if (node.type !== 'MemberExpression' || node.computed) return js.slice(node.start, node.end);
+  const { object } = node;
+  return js.slice(node.start, object.start) + readerOf(object, js) + js.slice(object.end, node.end);
 }
 
 function startsAtThis(node: AnyNode): boolean {
