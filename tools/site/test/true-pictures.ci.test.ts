@@ -25,8 +25,7 @@ async function filmOf(lab: string, challenge: string, design?: string): Promise<
 
 test.each([
   ['raft', 'lost-write', undefined, ['vote for me', 'yes', 'no', 'heartbeat', 'store "a"']],
-  ['raft', 'lost-write', 'async-loops/raft.ts', ['vote for me', 'store "b"']],
-  ['raft', 'lost-write', 'ticks-and-messages/raft.ts', ['ask', 'append']],
+  ['raft', 'lost-write', 'figure-8/raft.ts', ['vote for me', 'store "b"']],
   ['kv', 'executed-twice', undefined, ['open: session', 'append a', 'append a: written', 'get x: "a a"']],
   ['kv', 'stale-read', 'lanes/kv.ts', ['hello', 'append a: done', 'get x: busy']],
   ['shardkv', 'long-lock', undefined, ['install shard 10', 'set x=a, s=a', 'prepare']],

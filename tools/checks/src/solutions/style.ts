@@ -47,7 +47,9 @@ export function format(folder: string): void {
 export function checkStyle(labFolders: readonly string[]): string[] {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-steps-'));
   for (const lab of labFolders) unpack(lab, join(folder.path, basename(lab)));
-  const api = join(folder.path, '.types');
+  // Outside the folder, because the linter and the formatter would check them too.
+  using types = mkdtempDisposableSync(join(tmpdir(), 'lockstep-types-'));
+  const api = types.path;
   for (const [name, text] of Object.entries(solutionTypes()))
     writeWhole(join(api, name), text, { isScratch: true });
   const settings = {

@@ -124,7 +124,7 @@ function withLocalImports(text: string): string {
 
 function typeErrorsIn(cwd: string): { file: string; line: number; message: string }[] {
   const api = join(cwd, '.types');
-  mkdirSync(api, { recursive: true });
+  mkdirSync(join(api, 'lib'), { recursive: true });
   for (const [name, text] of Object.entries(solutionTypes())) writeFileSync(join(api, name), text);
   const include = ['**/*.ts', join(api, 'globals.d.ts')];
   writeFileSync(
