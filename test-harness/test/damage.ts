@@ -16,7 +16,8 @@ export interface Damaged {
 }
 
 function madeFrom(recipe: unknown, text: string): Damaged {
-  return Object.assign({ text }, { [fc.toStringMethod]: () => fc.stringify(recipe).slice(-3000) });
+  const shown = { [fc.toStringMethod]: () => fc.stringify(recipe).slice(-3000) };
+  return { text, ...shown };
 }
 
 /**

@@ -121,9 +121,9 @@ const SERVING = new WeakMap<Run, readonly string[]>();
 
 /** Returns the nodes that get requests. A lab may have more of them than `servers`. */
 function serving(run: Run): readonly string[] {
-  const nodes = SERVING.get(run) ?? [...new Set([...run.servers, ...run.of('sent').map(({ to }) => to)])];
-  SERVING.set(run, nodes);
-  return nodes;
+  return SERVING.getOrInsertComputed(run, () => [
+    ...new Set([...run.servers, ...run.of('sent').map(({ to }) => to)]),
+  ]);
 }
 
 function failures({ of }: Run): Map<unknown, number> {

@@ -103,7 +103,7 @@ export class Watch implements Judge<Seen> {
   #mapping({ path, line }: Mapping, call: MapCall): undefined {
     const { node } = call;
     const record = `${path} ${line}`;
-    if (!this.#first.has(record)) this.#first.set(record, call);
+    this.#first.getOrInsert(record, call);
     this.mapped.set(record, (this.mapped.get(record) ?? 0) + 1);
     this.unfinished.set(`map ${record}`, { ...call, of: path, item: line });
     this.mapping.add(node);

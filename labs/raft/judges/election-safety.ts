@@ -82,7 +82,7 @@ class Restarts {
   note(term: number, node: NodeId, boot: number): void {
     this.#boots.set(node, boot);
     const members = this.#entered.getOrInsertComputed(term, () => new Map());
-    if (!members.has(node)) members.set(node, boot);
+    members.getOrInsert(node, boot);
   }
 
   blame(term: number): Value {

@@ -278,7 +278,7 @@ export class Shards {
       for (const shard of keys
         .map(shardOf)
         .filter((one) => this.all[one]?.group === id && !this.all[one].move)) {
-        if (!indexes.has(id)) indexes.set(id, this.#applied.get(id) ?? 0);
+        indexes.getOrInsert(id, this.#applied.get(id) ?? 0);
         if (!locks.has(shard)) this.#scene.tell(say('locks', { id, shard }), 'warn');
         locks.set(shard, locks.get(shard) ?? atMs);
         isTransaction = true;

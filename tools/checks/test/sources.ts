@@ -92,9 +92,7 @@ export class Sources {
   }
 
   #files(folder: string): string[] {
-    const files = this.#listings.get(folder) ?? this.#list(folder);
-    this.#listings.set(folder, files);
-    return files;
+    return this.#listings.getOrInsertComputed(folder, () => this.#list(folder));
   }
 
   #list(folder: string): string[] {

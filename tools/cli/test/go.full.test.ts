@@ -101,7 +101,7 @@ describe('a student who writes Go', () => {
     const shrunk = await lockstep(['replay', FILE, '--shrink'], {
       cwd,
       onOutput: (text, interrupt) => {
-        if (isStopped || !/ → /.test(text)) return;
+        if (isStopped || !text.includes(' → ')) return;
         isStopped = true;
         interrupt();
       },

@@ -157,7 +157,7 @@ describe('a refused name', () => {
 
   it('throws its reason, if it is a member or a function that exists for `instanceof`', async () => {
     const members = [...REASONS.keys()].filter(
-      (name) => /\./.test(name) && !/^(Timeout|Object)\./.test(name),
+      (name) => name.includes('.') && !/^(Timeout|Object)\./.test(name),
     );
     const functions = ['eval', 'Function()', 'Float16Array', 'Float32Array', 'Float64Array'];
     const thrown = await listed(`${JSON.stringify([...members, ...functions])}.map((name) => {

@@ -73,8 +73,7 @@ const installed = new Map<string, Promise<string>>();
 /** A project with these packages in it. They are installed once, and copied for each further project. */
 export async function projectWith(...packages: readonly string[]): Promise<string> {
   const key = packages.join(' ');
-  const ready = installed.get(key) ?? newProject(packages);
-  installed.set(key, ready);
+  const ready = installed.getOrInsertComputed(key, () => newProject(packages));
   const folder = emptyFolder();
   cpSync(await ready, folder, { recursive: true, preserveTimestamps: true, verbatimSymlinks: true });
   return folder;

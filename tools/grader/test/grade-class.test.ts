@@ -148,7 +148,7 @@ describe('grading a class', () => {
     const users = new Map<unknown, string[]>();
     engine.runJob = (job, onRow, options) => {
       const { keeper } = options;
-      if (job.record === true) users.set(keeper, [...(users.get(keeper) ?? []), job.implementation.name]);
+      if (job.record === true) users.getOrInsert(keeper, []).push(job.implementation.name);
       return runJob(job, onRow, options);
     };
     await toy.grade({ labs: [lab], engine });

@@ -97,9 +97,7 @@ export async function optionsOf(
 const LAYERS = new Map<string, Promise<Implementation>>();
 
 function layerOf(id: string): Promise<Implementation> {
-  const layer = LAYERS.get(id) ?? codeOf(id);
-  LAYERS.set(id, layer);
-  return layer;
+  return LAYERS.getOrInsertComputed(id, () => codeOf(id));
 }
 
 function actionIn(take: Take, atMs: number, name: string): Omit<Move, 'atMs'> {

@@ -18,9 +18,7 @@ async function build(id: string, patch?: string): Promise<Bundle> {
 }
 
 function reference(id: string): Promise<Bundle> {
-  const known = below.get(id) ?? build(id);
-  below.set(id, known);
-  return known;
+  return below.getOrInsertComputed(id, () => build(id));
 }
 
 /** Returns the paths to the failures that a catalogue bug causes with these seeds. */

@@ -315,7 +315,7 @@ export class KeyWorkload implements Workload {
   /** Returns a key, and includes it in all later checks. */
   #use(name: string): string {
     const key = this.#name(name);
-    if (!this.#keys.has(key)) this.#keys.set(key, undefined);
+    this.#keys.getOrInsert(key, undefined);
     return key;
   }
 }

@@ -126,7 +126,7 @@ describe('a value that looks like a piece of a log', () => {
     await storage.write({ scope: 's', changes: [['y', encode(log)]] });
     const torn = files.content('disk.log');
     expect(await recover(flipped(torn, before + 30))).toBe('x');
-    expect(await recover(torn.slice(0, torn.length - 1))).toBe('x');
+    expect(await recover(torn.slice(0, -1))).toBe('x');
   });
 });
 

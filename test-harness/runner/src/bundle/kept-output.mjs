@@ -77,8 +77,7 @@ function lookAt(root, input) {
   if (looks.size === 0) queueMicrotask(() => looks.clear());
   // With hundreds of inputs, `resolve` would take a fifth of the time.
   const path = isAbsolute(input) ? input : `${root}/${input}`;
-  if (!looks.has(path)) looks.set(path, look(path));
-  return looks.get(path);
+  return looks.getOrInsertComputed(path, look);
 }
 
 /** Returns the metadata that shows whether a file has changed, or `undefined` if the file is gone. */

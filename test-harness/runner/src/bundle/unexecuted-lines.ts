@@ -38,8 +38,7 @@ export function unexecutedLines({ js, map }: Bundle, executed: ReadonlySet<numbe
     if (!('originalSource' in entry) || entry.generatedLine !== line || entry.generatedColumn !== column)
       continue;
     if (isModuleFile(entry.originalSource)) continue;
-    const lines = files.get(entry.originalSource) ?? new Map<number, Line>();
-    files.set(entry.originalSource, lines);
+    const lines = files.getOrInsertComputed(entry.originalSource, () => new Map<number, Line>());
     const number = entry.originalLine + 1;
     const { isExecuted = false, lacksStatement = false } = lines.get(number) ?? {};
     const isMissed = !executed.has(place);

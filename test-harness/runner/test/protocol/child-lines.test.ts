@@ -69,7 +69,7 @@ describe('a line from a child', () => {
 /** Not even a zombie that hasn't been reaped yet. */
 function isAlive(pid: string): boolean {
   const file = `/proc/${pid}/stat`;
-  return existsSync(file) && !/\) Z /.test(readFileSync(file, 'utf8'));
+  return existsSync(file) && !readFileSync(file, 'utf8').includes(') Z ');
 }
 
 describe('a child process', () => {

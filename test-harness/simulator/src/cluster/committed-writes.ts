@@ -33,8 +33,7 @@ export class CommittedWrites {
 
   /** A command may have any shape. So until its operation returns, only a token such as `<a>` identifies a write. */
   addCommand(command: unknown): void {
-    for (const token of tokensIn(command))
-      if (!this.#hasCommitted.has(token)) this.#hasCommitted.set(token, true);
+    for (const token of tokensIn(command)) this.#hasCommitted.getOrInsert(token, true);
   }
 }
 

@@ -34,7 +34,7 @@ export function rivalriesOf(schedule: Schedule, result: RunResult): Schedule[] {
   const first = new Map<string, string>();
   for (const { site } of choicesOf(result, (name) => name.startsWith('random:'))) {
     const node = site.split(':')[1] ?? '';
-    if (!first.has(node)) first.set(node, site);
+    first.getOrInsert(node, site);
   }
   const sites = [...first.values()];
   const groups = [...sites.map((site) => [site]), ...pairsOf(sites), sites];

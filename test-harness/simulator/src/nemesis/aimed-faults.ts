@@ -108,7 +108,7 @@ class Episode {
       if (event.type === 'request' && !requests.has(target))
         requests.set(target, { node: event.node, repeat: event.copy() });
       if (!isAiming || injected !== undefined) return;
-      if (!this.targets.has(target)) this.targets.set(target, event);
+      this.targets.getOrInsert(target, event);
       if (target === trial?.target) injected = this.#inject(trial.fault, event);
     });
     await performance.begin();

@@ -173,7 +173,7 @@ export class LineRecorder {
 
   /** The ids of the current line and of its callers, for a history. They start outside the starter's helpers. */
   get callers(): number[] {
-    const ids = [...new Set(this.#given ?? this.#stack.top?.asyncLines() ?? [])];
+    const ids = [...new Set(this.#given ?? this.#stack.top?.asyncLines())];
     const own = ids.filter((id) => !this.#isHelper(id));
     return (own.length > 0 ? own : ids).slice(0, HISTORY_LINES);
   }

@@ -86,7 +86,7 @@ export class Recoveries {
     for (const change of recovery.changes) {
       const source = this.#sourceOf(change, recovery);
       if (source === undefined) continue;
-      if (!sources.has(source.read)) sources.set(source.read, source.write);
+      sources.getOrInsert(source.read, source.write);
       for (const old of recovery.before) if (isRestoredBy(old, change)) restored.add(old);
     }
     const missing = recovery.before.filter((old) => !restored.has(old));

@@ -248,7 +248,7 @@ export class Teacher {
       const ids = [name, ...students.map(({ id }) => id)].join(' ');
       const owners = this.term.students.filter(({ id, login }) => ids.includes(id) || ids.includes(login));
       expect(owners, `${ids}: ${JSON.stringify(holds)}`).not.toEqual([]);
-      for (const student of owners) held.set(student, [...(held.get(student) ?? []), ...holds]);
+      for (const student of owners) held.getOrInsert(student, []).push(...holds);
     }
     return held;
   }

@@ -86,7 +86,7 @@ function settingsOf(values: Values): string {
 /** Draws settings, and the same settings with another value for one field. */
 function changesOf(field: Field): fc.Arbitrary<[before: string, after: string]> {
   // Settings count either days or hours.
-  const unused = /Hour/.test(field)
+  const unused = field.includes('Hour')
     ? { penaltyPerDay: undefined, termLateDays: undefined }
     : { penaltyPerHour: undefined, termLateHours: undefined };
   const others = fc.record(Object.fromEntries(FIELDS.map((one) => [one, fc.constantFrom(...valuesOf(one))])));

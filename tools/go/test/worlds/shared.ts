@@ -29,7 +29,7 @@ export const REPLICAS: Behaviors<unknown> = {
     calls(run, /Snapshot/).filter(({ received }) => {
       const later = run.facts.filter(({ node, atMs }) => node === received?.node && atMs > received.atMs);
       const next = later.find(
-        (one) => one.kind === 'crash' || (one.kind === 'sent' && /Append/.test(one.method)),
+        (one) => one.kind === 'crash' || (one.kind === 'sent' && one.method.includes('Append')),
       );
       return next?.kind === 'sent';
     }),

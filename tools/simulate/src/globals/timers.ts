@@ -66,8 +66,7 @@ export class NodeTimer {
   }
 
   [Symbol.toPrimitive](): number {
-    const timers = NUMBERED.get(this.#clock) ?? [];
-    NUMBERED.set(this.#clock, timers);
+    const timers = NUMBERED.getOrInsert(this.#clock, []);
     return (this.#number ??= timers.push(this));
   }
 }

@@ -85,7 +85,7 @@ export function useTesting(labs: readonly LabSummary[]): Testing {
         for (let i = 0; runsLeft(state, test) > 0; i++) {
           const one = { test, seed: seedAt(state, i) };
           const outcome = await runner.run(one, false);
-          outcomes.set(test, [...(outcomes.get(test) ?? []), outcome]);
+          outcomes.getOrInsert(test, []).push(outcome);
           update();
           // The other runs would probably end in the same way, and each would take seconds.
           if (outcome.isFatal === true) throw new Error(say('The remaining runs were skipped.'));

@@ -57,7 +57,7 @@ export function makeConsole({ log, clock }: Pick<Host, 'log' | 'clock'>, locate:
     countReset: (label: unknown = 'default'): void => void counts.delete(String(label)),
     time: (label: unknown = 'default'): void => {
       const name = String(label);
-      if (!starts.has(name)) starts.set(name, clock.now());
+      starts.getOrInsertComputed(name, () => clock.now());
     },
     timeLog: (label: unknown = 'default', ...values: unknown[]): void => tellTime(String(label), values),
     timeEnd: (label: unknown = 'default'): void => {

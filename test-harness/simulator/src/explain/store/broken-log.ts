@@ -54,7 +54,7 @@ function checkLeader(
   log: Log,
   firstLeaders: Map<string, Stamp>,
 ): Finding | undefined {
-  const first = keepFirst(firstLeaders, `${log.group} ${term}`, leader);
+  const first = firstLeaders.getOrInsert(`${log.group} ${term}`, leader);
   if (first.node === leader.node) return undefined;
   const evidence = [first, leader].map((at) => noteAt(at, say('elected', { node: at.node, term })));
   return breach(leader, say('log/leaders', { node: leader.node, other: first.node, term }), evidence);
@@ -73,19 +73,13 @@ function checkOrder(entry: Applied, { lastIndex }: Log): Finding | undefined {
 function checkAgreement(entry: Applied, log: Log, firstEntries: Map<string, Applied>): Finding | undefined {
   const { index, isSnapshot, command } = entry;
   if (isSnapshot || command === OMITTED) return undefined;
-  const first = keepFirst(firstEntries, `${log.group} ${index}`, entry);
+  const first = firstEntries.getOrInsert(`${log.group} ${index}`, entry);
   if (first === entry || fingerprint(first.command) === fingerprint(command)) return undefined;
   const evidence = [first, entry].map((at) => {
     const values = { node: at.node, write: quote(at.command), index };
     return noteAt(at, say('applied', values));
   });
   return breach(entry, say('log/agreement', { index }), evidence);
-}
-
-/** Returns the first fact that was offered for a key, which may be this one. */
-function keepFirst<T>(firsts: Map<string, T>, key: string, fact: T): T {
-  if (!firsts.has(key)) firsts.set(key, fact);
-  return firsts.get(key) ?? fact;
 }
 
 function breach(at: Stamp, summary: Sentence, evidence: Finding['evidence'] = []): Finding {

@@ -40,5 +40,5 @@ function anchored(
 
 function isUnique(source: string, text: string): boolean {
   const at = source.indexOf(text);
-  return at !== -1 && source.indexOf(text, at + 1) === -1;
+  return at !== -1 && !source.includes(text, at + 1);
 }

@@ -120,5 +120,5 @@ function supersedes(earlier: Sent, call: Sent): boolean {
   if (earlier.node === call.node || groupOf(earlier.to) !== groupOf(call.to)) return false;
   if (configNumberOf(earlier) > configNumberOf(call)) return true;
   // Within one configuration, only a second InstallShard does harm: it overwrites what clerks have written since.
-  return configNumberOf(earlier) === configNumberOf(call) && /Install/.test(call.method);
+  return configNumberOf(earlier) === configNumberOf(call) && call.method.includes('Install');
 }
