@@ -4,7 +4,7 @@
  *
  * @typedef {{ type: string, range: [number, number], loc: { start: { line: number }, end: { line: number } } }} Place
  * @typedef {Place & Record<string, any>} Node
- * @typedef {{ getText(): string, lines: string[], ast: Node, getCommentsBefore(node: Node): Node[],
+ * @typedef {{ getText(node?: Node): string, lines: string[], ast: Node, getCommentsBefore(node: Node): Node[],
  *   getAllComments(): Node[] }} Source
  * @typedef {{ filename: string, cwd: string, sourceCode: Source, report(problem: object): void }} Context
  */
@@ -195,6 +195,50 @@ const wholeWrites = (/** @type {Context} */ { report }) => {
   };
 };
 
+/**
+ * Forbids three ways to write `getOrInsert` by hand. Testing the result of `get` stays allowed, because a hot path
+ * needs it: that is about four times as fast as `getOrInsertComputed`.
+ */
+const getOrInsert = (/** @type {Context} */ { sourceCode, report }) => ({
+  "ExpressionStatement > CallExpression[callee.property.name='set'][arguments.length=2]"(
+    /** @type {Node} */ set,
+  ) {
+    const [key, value] = set.arguments;
+    const isSame = (/** @type {Node | undefined} */ one, /** @type {Node} */ other) =>
+      one !== undefined && sourceCode.getText(one) === sourceCode.getText(other);
+    /** True for a call of this method, with the same map and key. */
+    const calls = (/** @type {Node} */ { callee, arguments: args }, /** @type {string} */ method) =>
+      callee?.property?.name === method && isSame(callee.object, set.callee.object) && isSame(args[0], key);
+    // A callback can't wait for its caller.
+    const waits = (/** @type {Node} */ node) => /\b(?:await|yield)\b/.test(sourceCode.getText(node));
+    const getsOrMakes = (/** @type {Node | undefined} */ node) =>
+      node?.operator === '??' && calls(node.left, 'get') && !waits(node.right);
+
+    // if (!map.has(key)) map.set(key, value);
+    const guard = guardOf(set.parent);
+    const setsIfAbsent = guard?.operator === '!' && calls(guard.argument, 'has') && !waits(value);
+    // const value = map.get(key) ?? made; map.set(key, value);
+    const declared = statementBefore(set.parent)?.declarations?.at(-1);
+    const storesDefault = isSame(declared?.id, value) && getsOrMakes(declared.init);
+    // map.set(key, [...(map.get(key) ?? []), item]);
+    const appends = getsOrMakes(value.elements?.[0]?.argument);
+    if (setsIfAbsent || storesDefault || appends)
+      report({ node: set, message: "Use the map's getOrInsert or getOrInsertComputed." });
+  },
+});
+
+/** Returns the condition of an `if` that has only this statement, and no `else`. */
+function guardOf(/** @type {Node} */ statement) {
+  const branch = statement.parent.body?.length === 1 ? statement.parent : statement;
+  const { parent } = branch;
+  return parent?.type === 'IfStatement' && !parent.alternate ? parent.test : undefined;
+}
+
+function statementBefore(/** @type {Node} */ statement) {
+  const { body } = statement.parent;
+  return Array.isArray(body) ? body[body.indexOf(statement) - 1] : undefined;
+}
+
 const rules = {
   declaredImport,
   lineLength,
@@ -206,6 +250,7 @@ const rules = {
   hidingOption,
   exceptionReason,
   wholeWrites,
+  getOrInsert,
 };
 
 const kebab = (/** @type {string} */ name) => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);

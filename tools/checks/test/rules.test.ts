@@ -71,6 +71,19 @@ const LINTED: readonly (readonly [rule: string, folder: string, breaks: string, 
     ["fs from 'node:fs';\nfs.promises.appendFile(a, b);", "fs from 'node:fs';\nstore.appendFile(a, b);"],
     ["{ openSync } from 'node:fs';\nopenSync(a, 'w');", "{ openSync } from 'node:fs';\nopenSync(a, 'r');"],
   ].map(([breaks, keeps]) => ['house/whole-writes', TOOL, `import ${breaks}`, `import ${keeps}`] as const),
+  ...[
+    ['if (!m.has(k)) m.set(k, 1);', 'if (!m.has(k)) m.set(other, 1);'],
+    ['if (!a.m.has(k)) { a.m.set(k, 1); }', 'if (!a.m.has(k)) b.m.set(k, 1);'],
+    ['if (!m.has(f(k))) m.set(f(k), g());', 'if (!m.has(k)) m.set(k, await g());'],
+    ['if (!m.has(1)) m.set(1, 2);', 'if (!m.has(k)) m.set(k, 1); else f();'],
+    ['if (!m.has(k)) { m.set(k, []); }', 'if (!m.has(k)) { f(); m.set(k, 1); }'],
+    ['const v = m.get(k) ?? [];\nm.set(k, v);', 'const v = m.get(k) ?? 0;\nm.set(k, v + 1);'],
+    ['const v = m.get(k) ?? f();\nm.set(k, v);', 'const v = m.get(k) ?? (await f());\nm.set(k, v);'],
+    ['const v = m.get(k) ?? {};\nm.set(k, v);', 'const v = m.get(k) ?? {};\nm.delete(k);\nm.set(k, v);'],
+    ['m.set(k, [...(m.get(k) ?? []), x]);', 'm.set(k, [...(other.get(k) ?? []), x]);'],
+  ].map(([breaks = '', keeps = '']) => ['house/get-or-insert', LIB, breaks, keeps] as const),
+  ['unicorn/prefer-at', LIB, 'f(list[list.length - 1]);', 'f(list.at(-1));'],
+  ['prefer-object-has-own', LIB, 'Object.prototype.hasOwnProperty.call(x, k);', 'Object.hasOwn(x, k);'],
 ];
 
 /** For each import rule: a file, one of its imports, and whether that is allowed. */
@@ -308,7 +321,7 @@ function run(program: string, ...args: string[]): Promise<string> {
 }
 
 function add(found: Map<string, Set<string>>, file: string, rule: string): void {
-  found.set(file, (found.get(file) ?? new Set()).add(rule));
+  found.getOrInsert(file, new Set()).add(rule);
 }
 
 async function lint(): Promise<void> {
