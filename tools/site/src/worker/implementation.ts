@@ -111,8 +111,7 @@ export function frameReader(
   const frame = new RegExp(String.raw`^(?:\s+at (?:(.*) \()?|(.*)@)lockstep:${label}/(\S+):(\d+):(\d+)\)?$`);
   const maps = new Map<string, TraceMap>();
   const before = (json: string, { line, column }: Position): Position | undefined => {
-    const map = maps.get(json) ?? new TraceMap(json);
-    maps.set(json, map);
+    const map = maps.getOrInsertComputed(json, () => new TraceMap(json));
     const found = originalPositionFor(map, { line, column: column - 1 });
     return found.line === null ? undefined : { line: found.line, column: found.column + 1 };
   };
