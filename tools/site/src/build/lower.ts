@@ -5,6 +5,8 @@ import { fullAncestor } from 'acorn-walk';
 import type { Code } from '../formats.ts';
 
 const LOOP = /^(For|ForIn|ForOf|While|DoWhile)Statement$/;
+/** Parsing is slow, and a bundle that doesn't match this has none of the inexact syntax. */
+const SUSPECT = /\busing \S+ ?(=|of\b)|\bfor await\b|\basync ?(function ?)?\*/;
 
 /** Prepares one of our implementations for the site. The result is minified, and has no source map. */
 export async function publishedCode(bundle: Bundle): Promise<Code> {
@@ -35,6 +37,7 @@ async function withEsbuild(js: string): Promise<string> {
 
 /** Describes the first piece of syntax that esbuild would compile to code with other jobs or other results. */
 function inexactSyntaxIn(js: string): string | undefined {
+  if (!SUSPECT.test(js)) return undefined;
   let found: string | undefined;
   fullAncestor(parse(js, { ecmaVersion: 'latest' }), (node, _, ancestors) => {
     const what = inexactSyntax(node, ancestors);
