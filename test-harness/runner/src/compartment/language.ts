@@ -1,4 +1,5 @@
 import { localeCompare } from './locale-compare.ts';
+import { INEXACT_FUNCTIONS } from './math.ts';
 import { power } from './power.ts';
 
 /*
@@ -9,6 +10,7 @@ import { power } from './power.ts';
 
 const { pow } = { pow: (base: number, exponent: number): number => power(base, exponent) };
 Object.defineProperty(Math, 'pow', { value: pow });
+Object.assign(Math, INEXACT_FUNCTIONS);
 
 /** Makes each method that depends on the locale ignore it. Call this after SES has made its own replacements. */
 export function ignoreLocales(): void {

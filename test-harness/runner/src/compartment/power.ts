@@ -3,24 +3,13 @@
  * between Node 22 and 24. We compute with pairs of doubles (about 106 bits) and round only once. The result is the
  * nearest double, except in about one case in many millions.
  */
+import { decompose, exponential, LN2, logarithm, quotient, scaled, sum, times, type Pair } from './pairs.ts';
 
-/** A number stored as the sum of two doubles. The low part is less than half an ulp of the high part. */
-type Pair = readonly [high: number, low: number];
-
-const SPLITTER = 2 ** 27 + 1;
-const LN2: Pair = [0.6931471805599453, 2.3190468138462996e-17];
 /**
  * A power can fall exactly halfway between two doubles only for exponents up to this limit, because 3 ** 34 already
  * needs 54 bits.
  */
 const MAX_MULTIPLIED = 64;
-/** In the range where we use these series, the omitted terms are below 2 ** -80. */
-const LOG_COEFFICIENTS: readonly Pair[] = Array.from({ length: 18 }, (_, n) =>
-  quotient([1, 0], [2 * (17 - n) + 1, 0]),
-);
-const EXP_COEFFICIENTS: readonly Pair[] = inverseFactorials(20);
-
-const word = new DataView(new ArrayBuffer(8));
 
 /** A replacement for `**` and `Math.pow`. It also accepts bigints. */
 export function power<T extends number | bigint>(base: T, exponent: T): T;
@@ -49,17 +38,6 @@ function positivePower(x: number, y: number): number {
   return exponential(times(sum([scale, 0], quotient(logarithm(fraction), LN2)), [y, 0]));
 }
 
-/** Splits x into fraction * 2 ** scale, with the fraction between √½ and √2. */
-function decompose(x: number): [fraction: number, scale: number] {
-  const isSmall = x < 2 ** -1022;
-  word.setFloat64(0, isSmall ? x * 2 ** 60 : x);
-  const top = word.getUint32(0);
-  const scale = (top >>> 20) - 1023 - (isSmall ? 60 : 0);
-  word.setUint32(0, (top & 0xfffff) | (1023 << 20));
-  const fraction = word.getFloat64(0);
-  return fraction > Math.SQRT2 ? [fraction / 2, scale + 1] : [fraction, scale];
-}
-
 function multipliedPower(fraction: number, exponent: number): Pair {
   let result: Pair = [1, 0];
   for (let rest = exponent, square: Pair = [fraction, 0]; rest > 0; rest = Math.floor(rest / 2)) {
@@ -67,89 +45,4 @@ function multipliedPower(fraction: number, exponent: number): Pair {
     if (rest > 1) square = times(square, square);
   }
   return result;
-}
-
-/** The natural logarithm, by the series of the inverse hyperbolic tangent. */
-function logarithm(x: number): Pair {
-  const s = quotient(twoSum(x, -1), twoSum(x, 1));
-  const square = times(s, s);
-  const half = times(horner(LOG_COEFFICIENTS, square), s);
-  return [2 * half[0], 2 * half[1]];
-}
-
-/** 2 ** x. */
-function exponential(x: Pair): number {
-  const whole = Math.round(x[0]);
-  const rest = times(sum(x, [-whole, 0]), LN2);
-  return scaled(horner(EXP_COEFFICIENTS, rest), whole);
-}
-
-/** Evaluates a polynomial. The coefficient of the highest power comes first. */
-function horner(coefficients: readonly Pair[], x: Pair): Pair {
-  let value: Pair = [0, 0];
-  for (const coefficient of coefficients) value = sum(times(value, x), coefficient);
-  return value;
-}
-
-function inverseFactorials(highest: number): Pair[] {
-  const found: Pair[] = [[1, 0]];
-  for (let n = 1; n <= highest; n++) found.unshift(quotient(found[0] ?? [1, 0], [n, 0]));
-  return found;
-}
-
-/** Scales in two steps, because the power of two may be out of range even when the result isn't. */
-function scaled([high, low]: Pair, scale: number): number {
-  const value = high + low;
-  if (scale > 2200) return Infinity;
-  if (scale < -2200) return 0;
-  const half = Math.trunc(scale / 2);
-  return value * powerOfTwo(half) * powerOfTwo(scale - half);
-}
-
-function powerOfTwo(scale: number): number {
-  if (scale < -1022) return powerOfTwo(scale + 100) * 2 ** -100;
-  if (scale > 1023) return Infinity;
-  word.setFloat64(0, 0);
-  word.setUint32(0, (scale + 1023) << 20);
-  return word.getFloat64(0);
-}
-
-function twoSum(a: number, b: number): Pair {
-  const high = a + b;
-  const part = high - a;
-  return [high, a - (high - part) + (b - part)];
-}
-
-function twoProduct(a: number, b: number): Pair {
-  const high = a * b;
-  const [a1, b1] = [upperHalf(a), upperHalf(b)];
-  const [a2, b2] = [a - a1, b - b1];
-  return [high, a2 * b2 - (high - a1 * b1 - a2 * b1 - a1 * b2)];
-}
-
-/** Returns the top 26 bits of a number. The product of two such halves is exact. */
-function upperHalf(a: number): number {
-  const part = SPLITTER * a;
-  return part - (part - a);
-}
-
-function sum(a: Pair, b: Pair): Pair {
-  const tops = twoSum(a[0], b[0]);
-  const rests = twoSum(a[1], b[1]);
-  const all = twoSum(tops[0], tops[1] + rests[0]);
-  return twoSum(all[0], all[1] + rests[1]);
-}
-
-function times(a: Pair, b: Pair): Pair {
-  const tops = twoProduct(a[0], b[0]);
-  return twoSum(tops[0], tops[1] + (a[0] * b[1] + a[1] * b[0]));
-}
-
-function quotient(a: Pair, b: Pair): Pair {
-  const first = a[0] / b[0];
-  const rest = sum(a, times(b, [-first, 0]));
-  const second = rest[0] / b[0];
-  const third = sum(rest, times(b, [-second, 0]))[0] / b[0];
-  const tops = twoSum(first, second);
-  return twoSum(tops[0], tops[1] + third);
 }
