@@ -68,17 +68,15 @@ test('a spread copies a key called __proto__', () => {
   expect(exports['keys']).toEqual(['a', '__proto__', 'b']);
 });
 
-test.each(['async function f() {}', 'x = async () => 1', 'class A { async m() {} }'])(
+test.each(['async function f() {}', 'x = async () => 1', 'class A { async *m() { for await (x of y); } }'])(
   "neither a solution nor a lab's program keeps %j",
   async (source) => {
     expect(jsOf(source)).not.toMatch(/\basync\b/);
-    expect(await loweredProgram('lab', source)).not.toMatch(/\basync\b/);
+    expect(await loweredProgram('lab', source)).not.toMatch(/\basync\b|for await/);
   },
 );
 
 test.each([
-  ['x = { async *g() {} }', 'an async generator'],
-  ['async function f() { for await (const x of y); }', 'a for await'],
   ['async function f() { await using x = y; }', 'an await using'],
   ['while (x) try { using y = z; } catch {}', 'a using inside a try inside a loop'],
 ])("the build refuses %j in a lab's program, because it would run differently", async (source, what) => {

@@ -15,15 +15,18 @@ export async function publishedCode(bundle: Bundle): Promise<Code> {
     `module.exports = module.exports(require('@lockstep/api'));`;
   // A solution's compiler is always exact, but it also replaces private fields, which makes the code slower.
   const js =
-    inexactSyntaxIn(module) === undefined
+    syntaxIn(module, inexactSyntax) === undefined
       ? module
       : (await import('../compiler/lower-async.ts')).lowerAsync(module).js;
   return { name: bundle.name, entry: 'index', modules: { index: { js: await withEsbuild(js) } } };
 }
 
-/** Prepares a lab's program for its worker. Throws if the program wouldn't behave exactly as on Node. */
+/**
+ * Prepares a lab's program for its worker. Throws if it has a `using` that esbuild would get wrong. An async generator
+ * or a `for await` works, but takes more jobs than on Node, so a suite that has one may get other trace hashes.
+ */
 export async function loweredProgram(name: string, js: string): Promise<string> {
-  const found = inexactSyntaxIn(js);
+  const found = syntaxIn(js, inexactUsing);
   if (found !== undefined)
     throw new Error(`${name} can't run in a browser as it does on Node: it has ${found}`);
   return withEsbuild(js);
@@ -31,25 +34,30 @@ export async function loweredProgram(name: string, js: string): Promise<string> 
 
 async function withEsbuild(js: string): Promise<string> {
   const { transform } = await import('esbuild');
-  const supported = { 'async-await': false };
+  const supported = { 'async-await': false, 'async-generator': false, 'for-await': false };
   return (await transform(js, { minify: true, target: 'es2024', supported, legalComments: 'eof' })).code;
 }
 
-/** Describes the first piece of syntax that esbuild would compile to code with other jobs or other results. */
-function inexactSyntaxIn(js: string): string | undefined {
+/** Describes the first piece of syntax for which `describe` has a name. */
+function syntaxIn(js: string, describe: typeof inexactSyntax): string | undefined {
   if (!SUSPECT.test(js)) return undefined;
   let found: string | undefined;
   fullAncestor(parse(js, { ecmaVersion: 'latest' }), (node, _, ancestors) => {
-    const what = inexactSyntax(node, ancestors);
+    const what = describe(node, ancestors);
     if (what !== undefined)
       found ??= `${what} (${js.slice(node.start, Math.min(node.end, node.start + 120))})`;
   });
   return found;
 }
 
+/** Names syntax that esbuild would compile to code with other jobs or other results. */
 function inexactSyntax(node: AnyNode, ancestors: readonly AnyNode[]): string | undefined {
   if ('generator' in node && node.generator && node.async) return 'an async generator';
   if (node.type === 'ForOfStatement' && node.await) return 'a for await';
+  return inexactUsing(node, ancestors);
+}
+
+function inexactUsing(node: AnyNode, ancestors: readonly AnyNode[]): string | undefined {
   if (node.type !== 'VariableDeclaration' || !node.kind.endsWith('using')) return undefined;
   if (node.kind === 'await using') return 'an await using';
   // esbuild keeps the block's error in a `var`, and would throw it again in each later iteration.
