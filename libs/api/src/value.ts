@@ -77,6 +77,7 @@ export function describeKind(value: unknown): string {
   if (typeof value !== 'object' || value === null) return typeof value;
   const prototype: unknown = Object.getPrototypeOf(value);
   if (typeof prototype !== 'object' || prototype === null) return 'an object';
+  if (Object.getPrototypeOf(prototype) === Iterator.prototype) return 'an iterator (call its toArray)';
   const property = Object.getOwnPropertyDescriptor(prototype, 'constructor');
   // After SES's `lockdown`, `constructor` is a getter, and its `originalValue` property holds the real constructor.
   const constructor: unknown = property?.value ?? ownValue(property?.get, 'originalValue');

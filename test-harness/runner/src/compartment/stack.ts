@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { types } from 'node:util';
 import { cutFront } from '@lockstep/simulator/trace';
 import { isModuleFile } from '../solution/modules/names.ts';
+import { innerErrors } from '@lockstep/simulator/world';
 import { positionWithout } from './inserted-text.ts';
 import type { TextPosition } from './inserted-text.ts';
 
@@ -29,13 +30,16 @@ export class StackReader {
   constructor(url: string, map: string, js = '') {
     this.#mapText = map;
     this.#js = js;
-    const quoted = url.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+    const quoted = RegExp.escape(url);
     this.#frame = new RegExp(`^\\s+at (?:(.*) \\()?${quoted}:(\\d+):(\\d+)\\)?$`);
   }
 
   /** Returns the frames of this bundle's own files, one per line. The result is empty if there are none. */
   describe(error: unknown): string {
-    return this.#places(error, MAX_FRAMES)
+    // A timer or a built-in may have created the error. Then the error that it wraps shows where the work began.
+    const wrapped = innerErrors(error, types.isProxy).map(([, inner]) => inner);
+    const places = [error, ...wrapped].values().map((one) => this.#places(one, MAX_FRAMES));
+    return (places.find(({ length }) => length > 0) ?? [])
       .map(({ name, place }) => (name === '' ? `at ${place}` : `at ${name} (${place})`))
       .join('\n');
   }
@@ -95,6 +99,8 @@ function shortName(name: string): string {
     name === 'eval' ||
     name === 'Object.eval' ||
     name === '<anonymous>' ||
+    // V8 guesses an anonymous function's name from the code around it, which includes the calls that we insert.
+    name.includes('__lockstep') ||
     name.startsWith('Object.<anonymous>');
   return isWrapper
     ? ''

@@ -34,7 +34,7 @@ describe('console output', () => {
       ),
     ).toBe('Entry { term: 2 } [no prototype] {} [] {} Uint8Array [0, 0]');
     expect(show(new RangeError('too far'), new Date(0), /x/, Promise.resolve(), () => 1, show)).toBe(
-      'RangeError: too far 1970-01-01T00:00:00.000Z RegExp Promise [Function] [Function show]',
+      'RangeError: too far 1970-01-01T00:00:00.000Z RegExp Promise [Function] [Function]',
     );
     expect(show('%s has %d entries, %j%% %s', 'n1', 4, { a: 1 }, 'x', 'rest')).toBe(
       'n1 has 4 entries, { a: 1 }% x rest',

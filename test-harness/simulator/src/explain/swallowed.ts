@@ -44,11 +44,12 @@ function throwingLine({ stack, line }: Caught, index: LineIndex): number {
 }
 
 function describeCaught(exception: Caught, index: LineIndex): Evidence {
-  const { node, atMs, error, line: catchingLine } = exception;
+  const { node, atMs, error, reason, line: catchingLine } = exception;
   const id = throwingLine(exception, index);
   const line = { id, name: index.nameOf(id) };
   const place = id === catchingLine ? '' : say('place', { frame: line.name });
-  const sentence = say('caught', { node, error, place, catcher: index.nameOf(catchingLine) });
+  const values = { node, error, place, catcher: index.nameOf(catchingLine) };
+  const sentence = reason ? say('caught/explained', { ...values, reason }) : say('caught', values);
   // Without a node, the row doesn't draw the timeline to this step.
   return { at: { atMs }, sentence, line };
 }

@@ -22,6 +22,7 @@ export const EXPLAIN = sentences('explain', {
   'threw/call': "{node} couldn't send a {method} message: {error}{place}.",
   'threw/explained': '{reason}{place}.',
   caught: 'At {catcher}, {node} caught {error}{place}.',
+  'caught/explained': 'At {catcher}, {node} caught {error}{place}. {reason}.',
   'just failed': "{node}'s call of {name} at {at} had just failed{place}.",
   place: ' ({frame})',
   // Waits.

@@ -156,7 +156,7 @@ export interface Threw extends Stamp {
 }
 
 /** A node's code catches a programming error, such as a `TypeError`. */
-export interface Caught extends Stamp, Pick<Threw, 'error' | 'stack'> {
+export interface Caught extends Stamp, Pick<Threw, 'error' | 'reason' | 'stack'> {
   /** The id of the line that caught it. */
   readonly line: number;
 }

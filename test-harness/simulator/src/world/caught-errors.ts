@@ -18,8 +18,9 @@ export function watchCaughtErrors(world: World, calls: CallStack): () => Caught[
     const { text: error } = describeThrown(thrown, world.isProxy);
     if (running?.alive !== true || running.muted || !PROGRAMMING_ERROR.test(error)) return;
     const stack = (): string => running.implementation.describeStack(thrown);
-    if (!found.has(line + error) && found.size < MAX_ERRORS)
-      found.set(line + error, { node: running.node.id, atMs: nowUs / 1000, event, error, line, stack });
+    if (found.has(line + error) || found.size >= MAX_ERRORS) return;
+    const reason = running.implementation.explain?.(thrown);
+    found.set(line + error, { node: running.node.id, atMs: nowUs / 1000, event, error, reason, line, stack });
   };
   return () => {
     catches.listener = undefined;

@@ -7,3 +7,4 @@ export { OVERFLOW, STACK_PROPERTY } from './crossing.ts';
 export type { Counters } from '../suite/counters.ts';
 export { UNHANDLED_GRACE_MS } from './rejections.ts';
 export { hostWork, WORK_STEPS } from './host-work.ts';
+export { innerErrors } from './thrown.ts';

@@ -10,8 +10,38 @@ export interface Thrown {
   readonly isAnonymous: boolean;
 }
 
-/** Describes a thrown value without running any of its code. */
+/** How many of an error's inner errors a description shows. */
+const MAX_INNER = 3;
+
+/** Describes a thrown value and the errors inside it, without running any of their code. */
 export function describeThrown(error: unknown, isProxy: IsProxy): Thrown {
+  const outer = describeAlone(error, isProxy);
+  const inner = innerErrors(error, isProxy).map(
+    ([role, one]) => ` [${role}: ${describeAlone(one, isProxy).text}]`,
+  );
+  return { ...outer, text: outer.text + inner.join('') };
+}
+
+/**
+ * Lists the errors that an error wraps, nearest first: its `cause`, both halves of a `SuppressedError`, and the
+ * `errors` of an `AggregateError`. Each comes with the name of its field.
+ */
+export function innerErrors(error: unknown, isProxy: IsProxy): [role: string, error: unknown][] {
+  const found: [string, unknown][] = [['', error]];
+  // A loop over an array also visits the items that it adds.
+  for (const [, outer] of found) {
+    if (found.length > MAX_INNER) break;
+    if (!Error.isError(outer)) continue;
+    const errors = ownValue(outer, 'errors');
+    const listed = !isProxy(errors) && Array.isArray(errors) ? [0, 1, 2].map((i) => ownValue(errors, i)) : [];
+    const fields = ['cause', 'error', 'suppressed'].map((role) => [role, ownValue(outer, role)] as const);
+    for (const [role, one] of [...fields, ...listed.map((item) => ['error', item] as const)])
+      if (one !== undefined && !found.some(([, known]) => known === one)) found.push([role, one]);
+  }
+  return found.slice(1, 1 + MAX_INNER);
+}
+
+function describeAlone(error: unknown, isProxy: IsProxy): Thrown {
   if (typeof error === 'string')
     return { text: error.slice(0, 500), notImplemented: false, isAnonymous: false };
   if (typeof error !== 'object' || error === null)
@@ -53,9 +83,12 @@ function chainOf(error: object, isProxy: IsProxy): readonly object[] {
   return chain;
 }
 
+function ownValue(object: object, key: PropertyKey): unknown {
+  return Object.getOwnPropertyDescriptor(object, key)?.value;
+}
+
 function ownText(object: object | undefined, key: string): string | undefined {
-  const value: unknown =
-    object === undefined ? undefined : Object.getOwnPropertyDescriptor(object, key)?.value;
+  const value = object && ownValue(object, key);
   return typeof value === 'string' ? value.slice(0, 500) : undefined;
 }
 

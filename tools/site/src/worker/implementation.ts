@@ -9,6 +9,7 @@ import {
 } from '@lockstep/runner/browser';
 import type { Implementation } from '@lockstep/simulator/suite';
 import { CallStack } from '@lockstep/simulator/trace';
+import { innerErrors } from '@lockstep/simulator/world';
 import type { Code } from '../formats.ts';
 import { HELPERS } from './helpers.ts';
 import { framesOf, functionOf, type Evaluate } from './scripts.ts';
@@ -31,8 +32,12 @@ const UNDECLARED = /^\S+(?= is not defined$)|(?<=^Can't find variable: )\S+$/;
  */
 export function implementationOf(code: Code, label: string, watchdog: Watchdog): Implementation {
   const frames = frameReader(code, label);
+  const framesWithin = (error: unknown): ReturnType<typeof frames> =>
+    [error, ...innerErrors(error, () => false).map(([, inner]) => inner)]
+      .map(frames)
+      .find(({ length }) => length > 0) ?? [];
   const describeStack = (error: unknown): string =>
-    frames(error)
+    framesWithin(error)
       .map(({ name, place }) => (name === '' ? `at ${place}` : `at ${name} (${place})`))
       .join('\n');
   const globals = makeGlobals({ Date, Math }, (error) => frames(error)[0]?.place ?? '');
@@ -91,7 +96,7 @@ function missingIn(error: unknown): string | undefined {
 
 /** Leaves out what an engine has made up for a function without a name, such as the compiler's variable `_a`. */
 function ownName(name: string): string {
-  if (/(^|\.)(eval|_[a-z])$|<anonymous>/.test(name)) return '';
+  if (/(^|\.)(eval|_[a-z])$|<anonymous>|__lockstep/.test(name)) return '';
   return name.replace(/^Object\.|\b_[a-z]\.|[/<]+$/g, '');
 }
 

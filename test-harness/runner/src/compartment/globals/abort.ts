@@ -120,9 +120,9 @@ export function timeoutSignal(clock: Clock, delay: unknown): AbortSignal {
   if (typeof delay !== 'number') throw new TypeError('AbortSignal.timeout() wants a number of milliseconds');
   if (!(delay >= 0)) throw new RangeError(`AbortSignal.timeout() can't wait for ${delay} ms`);
   const signal = new AbortSignal(SECRET);
-  clock.after(milliseconds(delay), () => {
-    abort(signal, new DOMException('The operation was aborted due to timeout', 'TimeoutError'), clock.now());
-  });
+  // Created now, so that its stack has the line that set the timeout.
+  const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
+  clock.after(milliseconds(delay), () => abort(signal, reason, clock.now()));
   return signal;
 }
 

@@ -1,6 +1,6 @@
 import { types } from 'node:util';
 import { digitsOf, ReadBudget } from '@lockstep/simulator/trace';
-import { hostWork, WORK_STEPS } from '@lockstep/simulator/world';
+import { hostWork, innerErrors, WORK_STEPS } from '@lockstep/simulator/world';
 
 /** Limits on one line of `console.log`. */
 const MAX_CHARS = 2000;
@@ -75,7 +75,8 @@ class Printer {
     if (typeof value === 'string') return this.#spend(quote(value));
     if (typeof value === 'bigint') return this.#spend(`${digitsOf(value)}n`);
     if (typeof value === 'symbol') return this.#spend(String(value).slice(0, MAX_STRING));
-    if (typeof value === 'function') return this.#spend(describeFunction(value));
+    // Each compiler names functions in its own way, and a printed line is part of the trace.
+    if (typeof value === 'function') return this.#spend('[Function]');
     if (Object.is(value, -0)) return this.#spend('-0');
     if (typeof value !== 'object' || value === null) return this.#spend(String(value));
     return this.#object(value, depth);
@@ -89,8 +90,7 @@ class Printer {
   #object(value: object, depth: number): string {
     if (types.isProxy(value)) return this.#spend('[Proxy]');
     if (this.#above.includes(value)) return this.#spend('[Circular]');
-    const error = this.#error(value);
-    if (error !== undefined) return this.#spend(error);
+    if (Error.isError(value)) return this.#spend(this.#error(value, depth));
     const plain = atom(value);
     if (plain !== undefined) return this.#spend(plain);
     const name = className(value);
@@ -139,11 +139,19 @@ class Printer {
     return bracket(hidden > 0 ? [...shown.slice(0, MAX_ITEMS), `… ${hidden} more`] : shown, marks);
   }
 
-  #error(value: object): string | undefined {
-    if (!Error.isError(value)) return undefined;
-    const message = ownText(value, 'message');
-    const name = ownText(value, 'name') ?? (className(value) || 'Error');
-    const place = this.#locate(value);
+  #error(error: Error, depth: number): string {
+    if (depth >= MAX_DEPTH) return this.#errorAlone(error);
+    const inner = innerErrors(error, types.isProxy).map(
+      ([role, one]) =>
+        ` [${role}: ${Error.isError(one) ? this.#errorAlone(one) : this.print(one, depth + 1)}]`,
+    );
+    return this.#errorAlone(error) + inner.join('');
+  }
+
+  #errorAlone(error: Error): string {
+    const message = ownText(error, 'message');
+    const name = ownText(error, 'name') ?? (className(error) || 'Error');
+    const place = this.#locate(error);
     return `${name}${message === undefined ? '' : `: ${message}`}${place === '' ? '' : ` (${place})`}`;
   }
 }
@@ -182,11 +190,6 @@ function atom(value: object): string | undefined {
   if (types.isWeakMap(value) || types.isWeakSet(value)) return 'Weak collection';
   if (types.isAnyArrayBuffer(value)) return 'ArrayBuffer';
   return undefined;
-}
-
-function describeFunction(value: object): string {
-  const name = types.isProxy(value) ? '' : (ownText(value, 'name') ?? '');
-  return name === '' ? '[Function]' : `[Function ${name}]`;
 }
 
 /** Returns the name of an object's class, or an empty string for a plain object. */

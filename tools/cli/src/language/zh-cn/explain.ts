@@ -20,6 +20,7 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'threw/call': '{node} 无法发送 {method} 消息：{error}{place}。',
   'threw/explained': '{reason}{place}。',
   caught: '{node} 在 {catcher} 捕获了 {error}{place}。',
+  'caught/explained': '{node} 在 {catcher} 捕获了 {error}{place}。{reason}。',
   'just failed': '{node} 在 {at} 发起的 {name} 调用刚刚失败{place}。',
   place: '（{frame}）',
   'deadlock/self':
