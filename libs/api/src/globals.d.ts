@@ -59,8 +59,16 @@ declare function structuredClone<T>(value: T, options?: { transfer?: ArrayBuffer
 declare function atob(encoded: string): string;
 declare function btoa(bytes: string): string;
 
-declare const performance: { now(): number; readonly timeOrigin: number };
-declare const crypto: { randomUUID(): string; getRandomValues<T extends ArrayBufferView>(array: T): T };
+declare interface Performance {
+  now(): number;
+  readonly timeOrigin: number;
+}
+declare const performance: Performance;
+declare interface Crypto {
+  randomUUID(): string;
+  getRandomValues<T extends ArrayBufferView>(array: T): T;
+}
+declare const crypto: Crypto;
 
 declare interface EventInit {
   bubbles?: boolean;
@@ -134,7 +142,7 @@ declare const EventTarget: { readonly prototype: EventTarget; new (): EventTarge
 
 declare interface AbortSignal extends EventTarget {
   readonly aborted: boolean;
-  readonly reason: unknown;
+  readonly reason: any;
   onabort: ((this: AbortSignal, event: Event) => unknown) | null;
   throwIfAborted(): void;
 }

@@ -130,7 +130,13 @@ describe("Node's globals and their members", () => {
     const program = programOf('');
     const checker = program.getTypeChecker();
     const file = program.getSourceFile('/own.ts') as ts.SourceFile;
-    const membersOf = (type: ts.Type): string[] => checker.getPropertiesOfType(type).map(({ name }) => name);
+    const isRefused = (member: ts.Symbol): boolean =>
+      checker.getTypeOfSymbol(member).symbol?.name === 'Refused';
+    const membersOf = (type: ts.Type): string[] =>
+      checker
+        .getPropertiesOfType(type)
+        .filter((member) => !isRefused(member))
+        .map(({ name }) => name);
     const typed = checker.getSymbolsInScope(file, ts.SymbolFlags.Value).flatMap((symbol) => {
       const type = checker.getTypeOfSymbol(symbol);
       if (REASONS.has(symbol.name) || symbol.name === 'globalThis' || symbol.name.startsWith('"')) return [];
@@ -151,8 +157,10 @@ describe("Node's globals and their members", () => {
 
 describe('a refused name', () => {
   it('shows its reason in a type error', () => {
-    const errors = errorsOf(programOf(REFUSED_GLOBALS.map((name) => `${name}.member;`).join('\n')));
-    expect(errors).toEqual(REFUSED_GLOBALS.map((name) => expect.stringContaining(String(refusalOf(name)))));
+    const names = [...REASONS.keys()].filter((name) => !/^(Object|Function)\b|\$\W/.test(name));
+    const uses = names.map((name) => `${name.replace('Timeout.prototype', 'setTimeout(() => {})')}.member;`);
+    const errors = errorsOf(programOf(uses.join('\n')));
+    expect(errors).toEqual(names.map((name) => expect.stringContaining(String(refusalOf(name)))));
   });
 
   it('throws its reason, if it is a member or a function that exists for `instanceof`', async () => {

@@ -38,6 +38,14 @@ describe('tests in a work folder', () => {
     expect(out).toContain('Added to .: tests/first.lockstep.ts');
   });
 
+  test("can't import timers, which would never fire", async () => {
+    const mine = `import { setTimeout } from 'node:timers/promises';\n${MINE}void setTimeout(1);`;
+    const { out, err } = await lockstep([...TEST, '--part', 'T'], {
+      cwd: await storeWith({ 'mine.lockstep.ts': mine }),
+    });
+    expect(out + err).toMatch(/mine\.lockstep\.ts:1.*Use\s+cluster\.sleep/s);
+  });
+
   test('run in a CommonJS project, as `npm init` makes one, and so do hidden tests', async () => {
     const cwd = await storeWith({ '../package.json': '{ "type": "commonjs" }', 'mine.lockstep.ts': MINE });
     await lockstep(['new', 'kv', 'hidden', '--suite'], { cwd });

@@ -21,3 +21,4 @@ export {
   SETTINGS,
   SourceCollector,
 } from '../submission/sources.ts';
+export { TIMERS, TIMERS_IN_TEST } from '../solution/modules/remedies.ts';

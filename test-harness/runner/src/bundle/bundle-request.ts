@@ -109,7 +109,7 @@ function memoryPlugin(request: BuildRequest): Plugin {
     setup(build) {
       build.onResolve({ filter: /.*/ }, ({ kind, path, importer }) => {
         if (kind === 'entry-point') return { path: request.entry, namespace: SUBMISSION };
-        if (kind === 'dynamic-import') return refusal("uses import(), which isn't allowed in a submission");
+        if (kind === 'dynamic-import') return refusal(DYNAMIC_IMPORT);
         if (kind === 'require-call' || kind === 'require-resolve')
           return refusal("uses require(), which isn't allowed in a submission");
         const found = resolveImport(path, importer, names);
@@ -201,13 +201,15 @@ function codeOf(message: Message): 'refused-import' | 'syntax' {
     : 'syntax';
 }
 
+const DYNAMIC_IMPORT =
+  "uses import(), which isn't allowed in a submission. Use an import statement at the top of the file";
+
 const TOP_LEVEL_AWAIT =
   "uses await outside of a function, which isn't allowed in a submission because its files load " +
   'synchronously. Move it into an async function, and call that when the server starts';
 
 function wordsFor(message: Message): string {
-  if (message.id === 'unsupported-dynamic-import')
-    return "uses import(), which isn't allowed in a submission";
+  if (message.id === 'unsupported-dynamic-import') return DYNAMIC_IMPORT;
   if (/-require(-call)?$/.test(message.id)) return "uses require(), which isn't allowed in a submission";
   if (message.text.startsWith('Top-level await')) return TOP_LEVEL_AWAIT;
   const [, file, name = ''] = /^No matching export in "([^"]*)" for import "(.*)"$/.exec(message.text) ?? [];

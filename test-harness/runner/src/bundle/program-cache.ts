@@ -1,4 +1,5 @@
 import { writeWhole } from '@lockstep/files';
+import { isOwnTest } from '@lockstep/simulator/suite';
 import { existsSync, readFileSync } from 'node:fs';
 import nodePath, { basename, join, relative, resolve } from 'node:path';
 import type { BuildFailure, BuildOptions, Plugin } from 'esbuild';
@@ -10,6 +11,7 @@ import {
   PREBUILT_FOLDER,
   REPO_ROOT,
 } from '../repo.ts';
+import { TIMERS, TIMERS_IN_TEST } from '../solution/modules/remedies.ts';
 import { literalImports } from './entry-file.ts';
 import { keepOutput, renewIndex } from './keep-output.ts';
 import { digest, keptOutput, readIndex } from './kept-output.mjs';
@@ -177,6 +179,10 @@ const FOR_BROWSERS = {
 const fromThisRepository: Plugin = {
   name: 'from-this-repository',
   setup(build) {
+    // Real timers would never fire in virtual time.
+    build.onResolve({ filter: TIMERS }, ({ importer }) =>
+      isOwnTest(importer) ? { errors: [{ text: TIMERS_IN_TEST }] } : undefined,
+    );
     build.onResolve({ filter: /^[^./]/ }, ({ path, kind, resolveDir, pluginData }) => {
       const own = ownModule(path);
       if (own !== undefined) return { path: own };

@@ -76,12 +76,35 @@ function namespaceTypesFor(text: string): string {
     .join('');
 }
 
-/** Declares each refused global with a type that has no members. A use of it is an error that shows the reason. */
+/** The interfaces that declare the members of these holders. Those of `Object` and `Function` just have no type. */
+const INTERFACES: Readonly<Record<string, string>> = {
+  console: 'Console',
+  crypto: 'Crypto',
+  performance: 'Performance',
+  RegExp: 'RegExpConstructor',
+  'RegExp.prototype': 'RegExp',
+  'Date.prototype': 'Date',
+  'Timeout.prototype': 'Number',
+};
+
+/** Declares each refused name with a type that has no members. A use of it is an error that shows the reason. */
 function refusedDeclarations(): string {
-  const globals = REASONS.keys().filter((name) => /^\w+$/.test(name));
-  const lines = globals.map((name) => {
-    const refusal = String(refusalOf(name));
-    return `/** ${refusal} */\ndeclare const ${name}: Refused<${JSON.stringify(refusal)}>;\n`;
-  });
-  return ['interface Refused<Reason> {\n  readonly reason: Reason;\n}\n', ...lines].join('');
+  const typeOf = (name: string): string => `Refused<${JSON.stringify(String(refusalOf(name)))}>`;
+  const globals = REASONS.keys()
+    .filter((name) => /^\w+$/.test(name))
+    .map((name) => `declare const ${name}: ${typeOf(name)};`);
+  const members = Object.entries(INTERFACES).flatMap(([holder, type]) =>
+    refusedMembersOf(holder).map(
+      (member) =>
+        `interface ${type} { readonly ${JSON.stringify(member)}: ${typeOf(`${holder}.${member}`)} }`,
+    ),
+  );
+  // Otherwise the compiler would advise installing Node's types.
+  const modules = `declare module 'node:*' {
+  const refused: Refused<"A solution can't import this module. Run a test to see what to use instead">;
+  export = refused;
+}`;
+  return ['interface Refused<Reason> { readonly reason: Reason }', ...globals, ...members, modules, ''].join(
+    '\n',
+  );
 }

@@ -143,7 +143,8 @@ describe('bundling a submission', () => {
   it("never searches for files that match a pattern, and reports the pattern's location", async () => {
     const pattern = (call: string): string => `type T = number;\n\nexport default (x: T) => ${call};`;
     expect(await failure(pattern('import(`../../../../../../../../${x}.json`)'))).toBe(
-      "refused-import: echo.ts:3: uses import(), which isn't allowed in a submission.",
+      "refused-import: echo.ts:3: uses import(), which isn't allowed in a submission. " +
+        'Use an import statement at the top of the file.',
     );
     expect(await failure(pattern('require(`../../../../../../../../${x}.json`)'))).toBe(
       "refused-import: echo.ts:3: uses require(), which isn't allowed in a submission.",

@@ -75,7 +75,9 @@ describe("a solution in Node 26's syntax", () => {
   it('is still searched for forbidden calls', async () => {
     const source = `${CODE['echo.ts']}\nexport const load = (name: string) => import('./' + name);`;
     expect(await build({ ...CODE, 'echo.ts': source })).toMatchObject({
-      message: "echo.ts:20: uses import(), which isn't allowed in a submission.",
+      message:
+        "echo.ts:20: uses import(), which isn't allowed in a submission. " +
+        'Use an import statement at the top of the file.',
     });
   });
 

@@ -13,16 +13,18 @@ const PAGES = [
     path: 'docs/language.md',
     refusals: REFUSALS.english,
     opening: /^.*?, because /,
-    header: '| names | why, and what to use instead |',
     comma: ', ',
+    colon: ': ',
+    period: '.',
     without: (names: string) => `, without ${names}`,
   },
   {
     path: 'docs/zh-CN/language.md',
     refusals: CHINESE.tables['refused'] ?? {},
     opening: /^.*?，因为\s?/,
-    header: '| 名字 | 原因，以及可以改用什么 |',
     comma: '、',
+    colon: '：',
+    period: '。',
     without: (names: string) => `，但没有 ${names}`,
   },
 ];
@@ -30,8 +32,9 @@ const PAGES = [
 function listsFor({
   refusals,
   opening,
-  header,
   comma,
+  colon,
+  period,
   without,
 }: (typeof PAGES)[number]): Record<string, string> {
   const quoted = (names: readonly string[]): string =>
@@ -42,11 +45,11 @@ function listsFor({
   );
   const rows = Object.entries(REFUSED).map(([reason, names]) => {
     const why = [Reflect.get(refusals, reason)].flat().join('').replace(opening, '');
-    return `| ${quoted(namesIn(names))} | ${why.charAt(0).toUpperCase()}${why.slice(1)} |`;
+    return `- ${quoted(namesIn(names))}${colon}${why}${period}`;
   });
   return {
     modules: modules.join('\n'),
-    refused: [header, '|---|---|', ...rows].join('\n'),
+    refused: rows.join('\n'),
     globals: quoted(Object.keys({ ...LANGUAGE, ...PLATFORM }).toSorted()),
   };
 }

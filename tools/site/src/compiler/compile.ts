@@ -1,5 +1,5 @@
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
-import { hasOldDecorators, resolveImport } from '@lockstep/runner/browser';
+import { hasOldDecorators, resolveImport, TIMERS, TIMERS_IN_TEST } from '@lockstep/runner/browser';
 import { instrumentLines, instrumentSteps, type LineAt } from '@lockstep/runner/instrument';
 import { LINES_PER_FILE, type SourceFile, type Statement } from '@lockstep/simulator/trace';
 import ts from 'typescript';
@@ -109,8 +109,9 @@ function compileModule(
   const link = (specifier: string): void => {
     if (specifier === library) return;
     const found = resolveImport(specifier, path, names);
-    if (found.to === 'refusal')
-      refuse(text.search(new RegExp(`['"]${RegExp.escape(specifier)}['"]`)), found.why);
+    const position = (): number => text.search(new RegExp(`['"]${RegExp.escape(specifier)}['"]`));
+    if (found.to === 'refusal') refuse(position(), found.why);
+    if (isOwnTestFile(path) && TIMERS.test(specifier)) refuse(position(), TIMERS_IN_TEST);
     if (found.to === 'file' || found.to === 'module') imports[specifier] = found.path;
   };
   const plain = withoutTypes(text, hasOldDecorators(sources), refuse);
@@ -151,7 +152,10 @@ function withoutTypes(text: string, experimentalDecorators: boolean, refuse: Ref
 /** Rejects the same syntax as the grader. */
 function checked(node: ts.Node, refuse: Refuse): ts.Node {
   if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword)
-    refuse(node.end, "uses import(), which a submission can't");
+    refuse(
+      node.end,
+      "uses import(), which a submission can't. Use an import statement at the top of the file",
+    );
   if (ts.isCallExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === 'require')
     refuse(node.end, "uses require(), which a submission can't");
   const awaits =

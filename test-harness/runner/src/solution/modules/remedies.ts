@@ -32,3 +32,9 @@ export function remedyFor(specifier: string): string {
   const known = Object.hasOwn(NODE_REMEDIES, name) ? NODE_REMEDIES[name] : undefined;
   return known ?? (specifier.startsWith('node:') ? NO_MACHINE : COPY_LIBRARY);
 }
+
+/** Matches the importable timers, which need a node's clock. */
+export const TIMERS = /^(?:node:)?timers\/promises$/;
+
+/** Why an own test can't import the {@link TIMERS}. */
+export const TIMERS_IN_TEST = 'imports timers, but a test runs on no node. Use cluster.sleep()';

@@ -52,6 +52,10 @@ export function suiteSettings(lab: LabInfo, folder: string, root: string): strin
   };
   return toJson({
     compilerOptions: { ...STRICT_OPTIONS, lib: ['esnext'], paths },
-    include: ['*.ts', `${base}/libs/api/src/globals.d.ts`],
+    include: [
+      '*.ts',
+      `${base}/libs/api/src/globals.d.ts`,
+      `${base}/test-harness/runner/src/solution/modules/node-modules.d.ts`,
+    ],
   });
 }

@@ -116,5 +116,7 @@ export function namesWhatIsMissing(error: string): boolean {
 /** Returns the reason that a refused global's type carries. Otherwise it drops advice that students can't follow. */
 function forStudents(message: string): string {
   const refusal = /\bRefused<"(.*?)">/.exec(message)?.[1];
-  return refusal ?? message.replace(/ Do you need to (?:install|change) .*$/, '');
+  return refusal === undefined
+    ? message.replace(/ Do you need to (?:install|change) .*$/, '')
+    : `${refusal}.`;
 }
