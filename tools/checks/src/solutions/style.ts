@@ -8,6 +8,7 @@ import { basename, join } from 'node:path';
 import { unpack } from './folders.ts';
 
 const FORMAT = ['-c', join(REPO_ROOT, '.oxfmtrc.json'), '**/*.ts'];
+const NODE_TYPES = join(REPO_ROOT, 'node_modules/@types');
 const LINT = [
   ...[
     'correctness',
@@ -52,13 +53,21 @@ export function checkStyle(labFolders: readonly string[]): string[] {
   const api = types.path;
   for (const [name, text] of Object.entries(solutionTypes()))
     writeWhole(join(api, name), text, { isScratch: true });
-  const settings = {
-    compilerOptions: submissionCompilerOptions(api),
-    include: ['**/*.ts', join(api, 'globals.d.ts')],
-  };
-  writeWhole(join(folder.path, 'tsconfig.json'), JSON.stringify(settings), { isScratch: true });
+  const compilerOptions = submissionCompilerOptions(api);
+  const configure = (settings: object): void =>
+    writeWhole(join(folder.path, 'tsconfig.json'), JSON.stringify(settings), { isScratch: true });
+  configure({ compilerOptions, include: ['**/*.ts', join(api, 'globals.d.ts')] });
+  const typeErrors = problemsOf(folder.path, 'typescript-native/bin/tsc', [
+    '--pretty',
+    'false',
+    '--checkers',
+    '1',
+  ]);
+  // The linter recognizes `Promise` and `Error` only if the compiler's own library declares them.
+  const standard = { noLib: false, lib: ['ESNext'], types: ['node'], typeRoots: [NODE_TYPES] };
+  configure({ compilerOptions: { ...compilerOptions, ...standard }, include: ['**/*.ts'] });
   return [
-    ...problemsOf(folder.path, 'typescript-native/bin/tsc', ['--pretty', 'false', '--checkers', '1']),
+    ...typeErrors,
     ...problemsOf(folder.path, 'oxlint/bin/oxlint', LINT),
     ...problemsOf(folder.path, 'oxfmt/bin/oxfmt', ['--check', ...FORMAT]),
   ];
