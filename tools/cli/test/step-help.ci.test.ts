@@ -90,7 +90,7 @@ test('work that looks unbegun in one run sends nobody back to a step that passes
 test.each([
   ['encode(1);', /`encode` isn't declared.* forgotten import/],
   ['if (this instanceof OutcomeUnknown) this.status();', /`OutcomeUnknown` isn't declared/],
-  ["Buffer.from('a');", /`Buffer` doesn't exist here/],
+  ["Buffer.from('a');", /`Buffer` isn't available in a solution.* Use a `Uint8Array`/],
 ])('the report on %s tells a forgotten import from a name of Node', async (code, report) => {
   const work = await workAt('raft', '1');
   work.edit(STATUS, `$& ${code}`);

@@ -133,7 +133,9 @@ function memoryPlugin(request: BuildRequest): Plugin {
         if (seen.call === undefined) return { contents: withoutSourceMap(contents), loader: 'ts' };
         const place = { file: path, line: seen.call.line, column: seen.call.column };
         return refusal(
-          `uses ${seen.call.name}, which isn't allowed in a submission`,
+          seen.call.name === 'import()'
+            ? DYNAMIC_IMPORT
+            : `uses ${seen.call.name}, which isn't allowed in a submission`,
           'refused-import',
           place,
         );

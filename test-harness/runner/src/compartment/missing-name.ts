@@ -13,6 +13,7 @@ const NO_FUNCTION = new RegExp(`^(${NAME}) is not a (?:function|constructor)$`);
 const OF_UNDEFINED = /^Cannot (?:read|set) properties of undefined/;
 /** The engine points at the property being read, or just after the property being set. */
 const BEFORE = new RegExp(`(?<![\\w$.])(${NAME})\\s*(?:\\.\\s*(?:${NAME}\\s*)?|\\[)$`);
+const AFTER_INSTANCEOF = new RegExp(`(?<=\\binstanceof\\s+)${NAME}`, 'g');
 /** Finds the names on a line that aren't a property, the operand of `typeof`, or part of a text. */
 const FREE_NAME =
   /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`|(?:\btypeof\s+|(?<!globalThis|\.)\.)[\w$]+|([\w$]+)/g;
@@ -43,6 +44,10 @@ export function missingName(error: unknown, js: string, at: TextPosition | undef
   const message: unknown = Object.getOwnPropertyDescriptor(error, 'message')?.value;
   if (typeof message !== 'string') return undefined;
   const line = js.split('\n')[at.line - 1] ?? '';
+  if (message === "Right-hand side of 'instanceof' is not an object") {
+    const isMissing = (one: string): boolean => !(one in globalThis) && !mayBeDeclared(one, js);
+    return line.match(AFTER_INSTANCEOF)?.find(isMissing) ?? refusedOn(line, js);
+  }
   const before = line.slice(0, at.column - 1);
   const name =
     NO_FUNCTION.exec(message)?.[1] ?? (OF_UNDEFINED.test(message) ? BEFORE.exec(before)?.[1] : undefined);
