@@ -93,6 +93,7 @@ const resultSchema: z.ZodType<RunResult> = z.strictObject({
     diskBytes: count,
   }),
   faults: z.record(name, count),
+  quietPeriods: count.exactOptional(),
   behaviors: z.record(text, count).exactOptional(),
   bounds: z
     .array(

@@ -1,12 +1,25 @@
 import type { NodeId } from '@lockstep/api';
 import { disk } from '../faults/disk.ts';
+import { labrpc } from '../faults/labrpc.ts';
+import type { NetworkModel } from '../faults/network-model.ts';
 import { cut, mend } from '../nemesis/cuts.ts';
 import type { Call } from '../picture/parts.ts';
 import { rejectInOwnTest } from '../suite/check-log.ts';
 import type { AwaitedFault, AwaitedMessage, HeldMessage, SentMessage } from '../suite/awaited.ts';
+import type { Undone } from '../suite/quiet.ts';
 import type { Draw, ScriptWorld } from '../suite/types.ts';
 import { untilBooted } from './invoke-when-booted.ts';
 import { Scenario } from './scenario.ts';
+
+/** How long a system has to recover, unless its lab or the test says otherwise, in ms. */
+const RECOVERY_MS = 20_000;
+
+/** The options of {@link BaseCluster.quiet}. */
+export interface QuietOptions {
+  /** Machines that stay down, or are cut off if they're up. Leave enough others for the system to work. */
+  readonly without?: readonly NodeId[];
+  readonly withinMs?: number;
+}
 
 /**
  * What every lab's `Cluster` offers to a test's script. A cluster drives the machines and waits for progress. The
@@ -91,6 +104,74 @@ export abstract class BaseCluster<Driver> {
     const scenario = this.runningScenario;
     if (scenario === undefined) return this.world.until(condition, limit);
     return scenario.until(condition).then((result) => result ?? otherwise);
+  }
+
+  // Quiet periods.
+
+  /**
+   * Ends all faults, and then sends nothing until the system has finished the work that it owes. The run fails if that
+   * takes too long. A client that has crashed stays down. Stop every thread that causes faults or sends requests first.
+   */
+  quiet(options: QuietOptions = {}): Promise<void> {
+    if (this.undone === undefined)
+      throw new TypeError("this lab doesn't say what a quiet period must achieve");
+    return this.keepQuiet(options, (present) => this.undone?.(present));
+  }
+
+  /** Has a quiet period with all machines. In some seeds, one without a minority comes first. */
+  async quietInStages(options: Omit<QuietOptions, 'without'> = {}): Promise<void> {
+    const without = this.draw.chance(0.5) ? this.drawMinority() : [];
+    if (without.length > 0) await this.quiet({ ...options, without });
+    await this.quiet(options);
+  }
+
+  /** Picks machines that the system can do without. It prefers those that are already down or cut off. */
+  drawMinority(among: readonly NodeId[] = this.peers): NodeId[] {
+    const most = Math.floor((among.length - 1) / 2);
+    if (most < 1) return [];
+    const isAway = (node: NodeId): boolean => !this.world.isUp(node) || !this.world.network.isConnected(node);
+    const shuffled = this.draw.sample(among, among.length);
+    return [...shuffled.filter(isAway), ...shuffled.filter((node) => !isAway(node))].slice(
+      0,
+      this.draw.integer(1, most),
+    );
+  }
+
+  /**
+   * Returns work that the lab's handout demands, and that is still undone. It reads what the lab has observed, and
+   * never calls the service. A correct design may leave undone whatever needs an absent machine or a client.
+   *
+   * @param present the machines that take part, apart from clients.
+   */
+  protected undone?(present: readonly NodeId[]): Undone | undefined;
+
+  /** How long the lab's handout gives a system to finish that work, in ms. */
+  protected get recoveryMs(): number {
+    return RECOVERY_MS;
+  }
+
+  /** The network of a quiet period. A call to an absent machine takes long to fail, as it does in the course. */
+  protected quietNetwork(): NetworkModel {
+    return labrpc({ longDelays: true });
+  }
+
+  /** Like {@link quiet}, with any condition. */
+  protected keepQuiet(
+    { without = [], withinMs = this.recoveryMs }: QuietOptions,
+    undone: (present: readonly NodeId[]) => Undone | undefined,
+  ): Promise<void> {
+    const { world } = this;
+    const present = this.peers.filter((node) => !without.includes(node));
+    // A shrunk run that left out a repair would fail for that reason.
+    return world.uncut(async () => {
+      this.heal();
+      world.network.use(this.quietNetwork());
+      for (const node of without) world.network.disconnect(node);
+      for (const node of world.nodes) if (!without.includes(node)) world.repair(node);
+      for (const node of present) this.restart(node);
+      for (const node of present) await untilBooted(world, node);
+      await world.quiet({ without, withinMs, undone: () => undone(present) });
+    });
   }
 
   // Faults.

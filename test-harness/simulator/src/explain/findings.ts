@@ -9,6 +9,7 @@ import { aside } from './mistakes.ts';
 import { stateOfTheWorld } from './outages.ts';
 import { profileSpace } from './profile/disk.ts';
 import { profileCount, profileStall } from './profile/traffic.ts';
+import { lastActions } from './quiet.ts';
 import { canBreakSafety } from './relevance.ts';
 import { brokenLog } from './store/broken-log.ts';
 import { swallowedErrors } from './swallowed.ts';
@@ -39,6 +40,7 @@ export function withGeneralFindings(run: FailedRun, { layers }: Lab, ofLab: read
 
   findings.push(...exception.related);
   ask(swallowedErrors);
+  ask(lastActions);
   ask(() => profileCount(run, layers));
   ask(profileSpace);
   if (!isExplained) ask(() => profileStall(stalled, layers));

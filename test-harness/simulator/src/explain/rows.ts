@@ -14,7 +14,7 @@ const MAX_ROWS = 12;
 /** Once a finding names the cause, the terminal needs only this many rows. */
 const MAIN_ROWS = 6;
 
-const ALWAYS_SHOWN = ['explain/caught', 'explain/caught/explained', 'explain/aside'];
+const ALWAYS_SHOWN = ['explain/caught', 'explain/caught/explained', 'explain/aside', 'explain/last action'];
 
 /** The facts for which no single line stands. The step of a reply has the lines of whatever the node did next. */
 const LINELESS: readonly unknown[] = ['boot', 'crash', 'seen', 'applied', 'returned', 'read'];

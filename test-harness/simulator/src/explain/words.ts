@@ -16,6 +16,14 @@ export const EXPLAIN = sentences('explain', {
   'difference/after': ' after {before}',
   'difference/in': ' in {path}',
   'no explanation': 'Part of this report is missing because of a bug in Lockstep or the suite: {error}',
+  // Quiet periods.
+  'last action': "{node}'s last action: {action}",
+  'last action/none': '{node} did nothing in this run.',
+  'action/replied': "{node} answered {to}'s {method} with {reply}.",
+  'action/wrote': '{node} wrote {keys, }.',
+  'action/used': '{node} called {name}.',
+  'action/applied': '{node} applied index {index}.',
+  'action/boot': '{node} started.',
   // Exceptions.
   'threw/uncaught': '{node} threw {error}, and nothing caught it{place}.',
   'threw/handler': 'The {method} handler on {node} threw {error}{place}, so its caller got an error.',

@@ -36,13 +36,10 @@ export type {
   Repeat,
 } from './run.ts';
 export type { FailureKind, Occurrence, Property, Verdict, Violation } from './verdict.ts';
+export type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from './device.ts';
 export type {
   BootContext,
   Budget,
-  DeferredAnswer,
-  Device,
-  DeviceContext,
-  DeviceWorld,
   Draw,
   DrawnWorld,
   Judge,
@@ -60,3 +57,4 @@ export type {
 export { wallClockMs } from './wall-clock.ts';
 export { asWork } from './work.ts';
 export type { Arrival } from './arrival.ts';
+export type { QuietPeriod, QuietStall, Undone } from './quiet.ts';

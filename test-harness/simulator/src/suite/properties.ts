@@ -34,6 +34,10 @@ const COMMON = {
   'not implemented': { headline: 'not implemented' },
   'not reached': { headline: 'not reached' },
   progress: { headline: 'no progress', expected: 'operations finish in time' },
+  recovery: {
+    headline: 'no recovery',
+    expected: 'once faults end, a system finishes its work without a new request',
+  },
   'the test comes to its end': { headline: 'the test threw' },
   'yields control': { headline: 'hang' },
 } as const satisfies Properties;

@@ -133,6 +133,8 @@ export interface RunResult {
   readonly counters: Counters;
   /** The number of faults of each kind, such as lost messages and crashes. */
   readonly faults: Readonly<Record<string, number>>;
+  /** How many quiet periods the script has left undisturbed. Absent if there were none. */
+  readonly quietPeriods?: number;
   /** Measured values with their bounds; see `ScriptWorld.bound`. */
   readonly bounds: readonly BoundResult[];
   /** The plan that the test drew. */

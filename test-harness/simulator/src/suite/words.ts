@@ -73,6 +73,13 @@ const ENGLISH = {
   'progress/still booting':
     "{node} is still booting after {waited} ms, because its factory's promise hasn't resolved",
   'progress/no answer': 'After {waited} ms, {clients, } still had unanswered operations, although {why}',
+  // Quiet periods.
+  quiet: 'A quiet period begins: no faults, and no requests.',
+  'quiet/without': 'A quiet period begins: no new faults, and no requests. {without, } will stay away.',
+  'recovery/undone': 'After {seconds} s without faults or requests, {what}.{duty}{absent}',
+  'duty/one': ' {actors, } should have acted.',
+  'duty/some': ' One of {actors, } should have acted.',
+  'still away': ' The others must not wait for {without, }, which stayed away.',
   // Contract violations.
   'contract/misused': '{node}: {what}',
   'contract/said': '{what}',

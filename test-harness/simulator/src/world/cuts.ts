@@ -42,6 +42,11 @@ export class Cuts {
     this.#chooser = chooser;
   }
 
+  /** How many faults, repairs and calls the script has asked for. */
+  get actions(): number {
+    return this.#faults + this.#calls;
+  }
+
   /** Reports whether to skip the script's next fault. */
   skipsFault(): boolean {
     return this.#choose('fault', ++this.#faults, 2) === 1;

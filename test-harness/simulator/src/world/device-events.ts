@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Device } from '../suite/types.ts';
+import type { Device } from '../suite/device.ts';
 import { cut } from '../trace/bounded.ts';
 import { fileStoreOf, type FileRequest } from '../trace/disk-history.ts';
 import { preview } from '../trace/preview.ts';

@@ -1,4 +1,5 @@
-import type { DeferredAnswer, Device, DeviceContext, DeviceWorld, Observation } from '../suite/types.ts';
+import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '../suite/device.ts';
+import type { Observation } from '../suite/types.ts';
 import { say } from '../trace/words.ts';
 import { SITE } from './chooser.ts';
 import { copyValue } from './copy.ts';

@@ -79,6 +79,10 @@ export class SimDisk {
     this.#model = model;
   }
 
+  get model(): DiskModel {
+    return this.#model;
+  }
+
   /**
    * Switches to another model. A faster model also speeds up the queued batches. Otherwise a long queue would keep
    * the server busy well after the disk has recovered.

@@ -112,6 +112,11 @@ export class Incarnation {
     this.#effectsLeft = effects;
   }
 
+  /** True if {@link crashAfter} has set a limit. */
+  get willCrash(): boolean {
+    return this.#effectsLeft < Infinity;
+  }
+
   /** The judges call `status()` after every event. If it could set a timer or send, looking would change the run. */
   refuseWhenMuted(): void {
     if (this.muted) throw new TypeError('status() and inspect() must only look: they may not touch the Host');

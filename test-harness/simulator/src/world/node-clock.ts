@@ -8,6 +8,11 @@ export class NodeClock {
   #rate = 1;
   #latestUs = 0;
 
+  /** 1 for an accurate clock. */
+  get rate(): number {
+    return this.#rate;
+  }
+
   /** Returns the local time in µs at the virtual time `nowUs`. */
   read(nowUs: number): number {
     const local = this.#baseLocalUs + (nowUs - this.#baseTrueUs) * this.#rate;

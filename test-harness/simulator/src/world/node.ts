@@ -134,6 +134,10 @@ export class SimNode {
     return Math.max(this.world.nowUs, this.freeAtUs);
   }
 
+  get isPaused(): boolean {
+    return this.#paused;
+  }
+
   pause(): void {
     this.#paused = true;
   }

@@ -56,6 +56,7 @@ export function resultOf(world: World, setup: Setup, verdict: Verdict, bounds: B
     simulatedMs: world.nowUs / 1000,
     // The total includes the events of the script and the devices.
     counters: { ...Account.sum(world.nodes.map(({ account }) => account)), events: world.sequence },
+    ...(world.quietPeriods > 0 && { quietPeriods: world.quietPeriods }),
     faults: Object.fromEntries([...world.faults].sort(([a], [b]) => (a < b ? -1 : 1))),
     bounds: [...bounds],
     plan,

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { Sentence } from '@lockstep/sentences';
-import type { Device, NetworkControl, ScriptWorld } from '../suite/types.ts';
+import type { Device } from '../suite/device.ts';
+import type { NetworkControl, ScriptWorld } from '../suite/types.ts';
 import { Interrupted, ViolationError } from '../suite/verdict.ts';
 import { missedBound, type Bound, type LabWords } from '../suite/bounds.ts';
 import { rejectInOwnTest } from '../suite/check-log.ts';
@@ -23,6 +24,7 @@ import { fireTimeout } from './host-clock.ts';
 import type { Incarnation, Waiter } from './incarnation.ts';
 import { NodeWork } from './node-work.ts';
 import type { SimNode } from './node.ts';
+import { keepQuiet, repairMachine } from './quiet.ts';
 import { showNetwork } from './show-network.ts';
 import { deriveNonce } from './streams.ts';
 import { atTestLine, thrownByTest } from './test-errors.ts';
@@ -184,7 +186,7 @@ export function makeScriptWorld(
     const atUs = scheduler.begin(world.nowUs + Math.max(0, Math.round(ms * 1000)));
     return new Promise((resolve) => scheduler.schedule(atUs, resolve));
   };
-  return {
+  const script: ScriptWorld = {
     get now() {
       return world.nowUs / 1000;
     },
@@ -229,7 +231,10 @@ export function makeScriptWorld(
       throw new ViolationError(violation);
     },
     bound: (name, value, bound) => checkBound(options, name, value, bound),
+    repair: (id) => repairMachine(world, script, id),
+    quiet: (period) => keepQuiet(world, script, options.cuts, period),
   };
+  return script;
 }
 
 /** Marks a situation as reached. It ignores situations that the test doesn't declare. */

@@ -137,6 +137,8 @@ export class World {
   /** The situations that the run has reached. */
   readonly reached = new Set<string>();
   readonly faults = new Map<string, number>();
+  /** See `RunResult.quietPeriods`. */
+  quietPeriods = 0;
   readonly hash = new TraceHash();
   /** The last note of `noteScales`. If a run hangs, it reports this note even if it isn't being recorded. */
   scales: Sentence | undefined = undefined;

@@ -1,0 +1,31 @@
+/*
+ * A quiet period has no faults and no requests, so it shows whether a system recovers without help. A test's usual
+ * last step, retrying a request until it succeeds, would repair what it should check.
+ */
+import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/sentences';
+import type { Stall } from './verdict.ts';
+
+/** Work that a system owes, and hasn't done yet. */
+export interface Undone {
+  /** A clause such as `n2 has applied only 3 of its leader's 5 commands`. */
+  readonly what: Sentence | string;
+  /** The nodes that could do the work, the likeliest first. The report shows the last thing that each one did. */
+  readonly actors: readonly NodeId[];
+  /** Further fields of the violation's lead, for the lab's explainers. */
+  readonly lead?: object | undefined;
+}
+
+/** See `ScriptWorld.quiet`. */
+export interface QuietPeriod {
+  /** The nodes that stay down or cut off. The report names them. */
+  readonly without: readonly NodeId[];
+  readonly withinMs: number;
+  /** Looks at the lab's own state. It must not call a node, because a request may do the work. */
+  readonly undone: () => Undone | undefined;
+}
+
+/** The lead of a run that left work undone in a quiet period. */
+export interface QuietStall extends Stall {
+  readonly actors: readonly NodeId[];
+}

@@ -1,0 +1,103 @@
+import type { Host, NodeId } from '@lockstep/api';
+import { describe, expect, it } from 'vitest';
+import { BaseCluster } from '../../src/cluster/index.ts';
+import { describeFailure } from '../../src/failure/index.ts';
+import { runSimulation } from '../../src/node/index.ts';
+import { takeDeclaredParts, testsOf, type Undone } from '../../src/suite/index.ts';
+import { toyRun, type ToyNode } from '../world/toy.ts';
+
+/** The nodes that have received n1's value. */
+const informed = new Set<NodeId>();
+
+class Cluster extends BaseCluster<ToyNode> {
+  protected override undone(present: readonly NodeId[]): Undone | undefined {
+    const behind = present.find((node) => node !== 'n1' && !informed.has(node));
+    return behind === undefined ? undefined : { what: `${behind} lacks the value`, actors: ['n1', behind] };
+  }
+}
+
+/** From 100 ms on, n1 sends a value to each other node, up to `attempts` times. */
+function spread(attempts: number) {
+  return (host: Host, servers: readonly NodeId[]): ToyNode => {
+    host.serve({ take: () => void informed.add(host.id) });
+    const send = async (to: NodeId): Promise<void> => {
+      for (let i = 0; i < attempts && !informed.has(to); i++) {
+        await host.clock.sleep(100);
+        await host
+          .peer<{ take(value: number): void }>(to)
+          .take(7, { timeoutMs: 50 })
+          .catch(() => 0);
+      }
+    };
+    if (host.id === 'n1') for (const to of servers.slice(1)) void send(to);
+    return {};
+  };
+}
+
+async function run(attempts: number, script: (cluster: Cluster) => Promise<void>, isOwn = false) {
+  informed.clear();
+  if (isOwn) testsOf<Cluster>('toy')('it', script);
+  const parts = takeDeclaredParts();
+  const lab = { ...(isOwn && { parts }), script: (world: unknown) => new Cluster(world as never) };
+  const options = toyRun(spread(attempts), script as never, { lab });
+  return runSimulation({
+    ...options,
+    ...(isOwn && { test: parts[0]?.tests[0]?.id ?? '' }),
+    record: true,
+    inspect: true,
+  });
+}
+
+async function afterOutage(cluster: Cluster): Promise<void> {
+  cluster.crash('n2');
+  await cluster.sleep(1000);
+  await cluster.quiet();
+}
+
+describe('a quiet period', () => {
+  it('ends as soon as the system has done its work', async () => {
+    const { verdict, simulatedMs, quietPeriods } = await run(Infinity, afterOutage);
+    expect([verdict.status, quietPeriods]).toEqual(['pass', 1]);
+    expect(simulatedMs).toBeLessThan(1500);
+  });
+
+  it('fails a system that has given up, and says what is undone, by whom, and what they last did', async () => {
+    const { verdict } = await run(2, afterOutage);
+    expect(verdict).toMatchObject({
+      kind: 'liveness',
+      property: 'recovery',
+      message: 'After 20 s without faults or requests, n2 lacks the value. One of n1, n2 should have acted.',
+    });
+    const report = JSON.stringify(verdict.status === 'fail' && describeFailure({ verdict }));
+    expect(report).toMatch(/n1's last action: n1 sent take 7 to n2.*n2's last action: n2 started/);
+  });
+
+  it.each<[string, (cluster: Cluster) => void]>([
+    ['a pause', ({ world }) => world.pause('n2')],
+    ['a partition', (cluster) => cluster.partition('n2')],
+    ['a pending crash', ({ world }) => world.crashAfterEffects('n1', 1)],
+  ])('first ends %s', async (_, fault) => {
+    const { verdict } = await run(1, (cluster) => (fault(cluster), cluster.quiet()));
+    expect(verdict.status).toBe('pass');
+  });
+
+  it('keeps an absent machine away, and demands nothing of it', async () => {
+    const { verdict } = await run(Infinity, (cluster) => cluster.quiet({ without: ['n3'] }));
+    expect([verdict.status, [...informed]]).toEqual(['pass', ['n2']]);
+  });
+
+  const disturbed = async (cluster: Cluster): Promise<void> => {
+    void cluster.sleep(50).then(() => cluster.heal());
+    await cluster.quiet();
+  };
+
+  it("doesn't count if another thread of the script acts meanwhile", async () => {
+    const { verdict, quietPeriods } = await run(Infinity, disturbed);
+    expect([verdict.status, quietPeriods]).toEqual(['pass', undefined]);
+  });
+
+  it('fails an own test that acts meanwhile', async () => {
+    const { verdict } = await run(Infinity, disturbed, true);
+    expect(verdict).toMatchObject({ message: expect.stringContaining('during quiet()') });
+  });
+});
