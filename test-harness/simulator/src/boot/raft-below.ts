@@ -55,6 +55,8 @@ export class RaftBelow {
   #raft: Raft | undefined;
   /** The status after the node's last event. */
   status: RaftStatus = { term: 0, isLeader: false };
+  /** The latest term in which Raft accepted a command from this boot of the service. */
+  startedTerm: number | undefined;
   /** The size of the latest snapshot's data in bytes, whether it was taken or delivered. */
   snapshotBytes = 0;
   /** The number of snapshots taken on this server, and the number installed from a leader. */
@@ -98,12 +100,10 @@ export class RaftBelow {
     return Object.freeze({
       start: (command: unknown) => {
         const started = raft.start(command);
-        if (
-          this.#context.peek !== undefined &&
-          typeof started?.index === 'number' &&
-          typeof started.term === 'number'
-        )
+        if (typeof started?.index === 'number' && typeof started.term === 'number') {
+          this.startedTerm = started.term;
           this.record({ kind: 'started', index: started.index, term: started.term });
+        }
         return started;
       },
       status: () => raft.status(),

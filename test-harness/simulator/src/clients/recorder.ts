@@ -24,6 +24,7 @@ export class Recorder<Input, Output> {
   readonly #observe: (seen: Called<Input> | Returned<Output>) => void;
   readonly #describe: (input: Input, output?: Output) => string | Sentence;
   readonly #show: BootContext['show'];
+  readonly #running = new Map<string, Input>();
   #operations = 0;
   /** The number of operations that have returned. */
   returned = 0;
@@ -46,6 +47,12 @@ export class Recorder<Input, Output> {
     this.#show = show;
   }
 
+  /** Describes the oldest operation that has neither returned nor thrown, if there is one. */
+  get awaited(): string | Sentence | undefined {
+    const [input] = this.#running.values();
+    return input === undefined ? undefined : brief(this.#describe(input));
+  }
+
   /**
    * Runs an operation and reports its call and result. An operation that throws stays pending, so it may still take
    * effect.
@@ -65,7 +72,13 @@ export class Recorder<Input, Output> {
     });
     this.#show?.(`operations/${id}`, brief(this.#describe(input)));
     this.open.set(id, input);
-    const output = await ask();
+    this.#running.set(id, input);
+    let output: Given;
+    try {
+      output = await ask();
+    } finally {
+      this.#running.delete(id);
+    }
     this.returned++;
     this.open.delete(id);
     this.#observe({ kind: 'returned', text: brief(this.#describe(input, output)), id, output });

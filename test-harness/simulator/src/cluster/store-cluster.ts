@@ -1,12 +1,14 @@
 import type { NodeId } from '@lockstep/api';
+import type { Sentence } from '@lockstep/sentences';
 import { RAFT_SCOPE, type RaftBelow } from '../boot/raft-below.ts';
 import type { ClientMachine, Task } from '../clients/client-machine.ts';
 import { ClientTasks, type Begun } from '../clients/client-tasks.ts';
 import { tokenOf } from '../judges/exactly-once.ts';
 import { cut } from '../nemesis/cuts.ts';
 import type { Call } from '../picture/parts.ts';
+import type { Undone } from '../suite/quiet.ts';
 import type { ScriptWorld } from '../suite/types.ts';
-import { broken } from '../suite/words.ts';
+import { broken, say } from '../suite/words.ts';
 import { CommittedWrites } from './committed-writes.ts';
 import { PATIENCE_MS, type Scenario } from './scenario.ts';
 import { nodeAt, ServerCluster } from './server-cluster.ts';
@@ -18,11 +20,13 @@ export abstract class StoreCluster<
 > extends ServerCluster<Driver> {
   abstract readonly clients: readonly NodeId[];
   protected readonly tasks: ClientTasks<Driver, Client>;
+  readonly #isClient: (driver: Driver) => driver is Client;
   readonly #committed = new CommittedWrites();
 
   constructor(world: ScriptWorld<Driver>, isClient: (driver: Driver) => driver is Client) {
     super(world);
     this.tasks = new ClientTasks(world, isClient);
+    this.#isClient = isClient;
   }
 
   /** Returns a server's Raft, or `undefined` while the server is down or booting. */
@@ -116,5 +120,48 @@ export abstract class StoreCluster<
   /** The bytes that Raft has on a server's disk, excluding the snapshot. */
   logBytes(node: NodeId): number {
     return this.world.diskBytes(node, RAFT_SCOPE) - this.snapshotBytes(node);
+  }
+
+  // What a store owes in a quiet period. Each lab combines these in its `undone`.
+
+  /**
+   * An operation that began before a quiet period must return in it. The clerk's retries are part of the system.
+   *
+   * @param awaitedBy describes an operation that a client machine still waits for; see `Recorder.awaited`.
+   */
+  protected unansweredOperation(
+    present: readonly NodeId[],
+    awaitedBy: (machine: Client) => string | Sentence | undefined,
+  ): Undone | undefined {
+    for (const client of this.world.nodes) {
+      const driver = this.world.driver(client);
+      if (driver === undefined || !this.#isClient(driver) || !this.network.isConnected(client)) continue;
+      const operation = awaitedBy(driver);
+      if (operation === undefined) continue;
+      // A server without Raft has no status, and answers by itself.
+      const answering = present.filter((node) => present.length === 1 || this.below(node)?.status.isLeader);
+      return {
+        what: say('undone/operation', { client, operation }),
+        actors: [client, ...answering],
+        lead: { waiting: [client] },
+      };
+    }
+    return undefined;
+  }
+
+  /**
+   * Each server must compact its log, but it can discard only what it has applied. A leader that has submitted nothing
+   * in its term can't commit older entries (Raft §5.4.2), or replace a follower's stale ones. Then any log may stay long.
+   *
+   * @param group the servers of one Raft group that take part in the quiet period.
+   * @param limit the most that {@link logBytes} may be.
+   */
+  protected oversizedLog(group: readonly NodeId[], limit: number): Undone | undefined {
+    const leader = this.leader(group);
+    const raft = leader === undefined ? undefined : this.below(leader);
+    if (raft !== undefined && raft.startedTerm !== raft.status.term) return undefined;
+    const server = group.find((node) => this.logBytes(node) > limit);
+    if (server === undefined) return undefined;
+    return { what: say('undone/log', { server, bytes: this.logBytes(server), limit }), actors: [server] };
   }
 }

@@ -80,6 +80,8 @@ const ENGLISH = {
   'duty/one': ' {actors, } should have acted.',
   'duty/some': ' One of {actors, } should have acted.',
   'still away': ' The others must not wait for {without, }, which stayed away.',
+  'undone/operation': '{client} is still waiting for the result of {operation}',
+  'undone/log': "Raft's log still takes up {bytes} bytes on {server}, and the limit is {limit}",
   // Contract violations.
   'contract/misused': '{node}: {what}',
   'contract/said': '{what}',

@@ -62,6 +62,8 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'duty/one': '{actors、} 本应采取行动。',
   'duty/some': '{actors、} 之一本应采取行动。',
   'still away': '{without、} 一直缺席，其他节点不能等待缺席者。',
+  'undone/operation': '{client} 仍在等待 {operation} 的结果',
+  'undone/log': '{server} 上的 Raft 日志仍占用 {bytes} 字节，而上限是 {limit}',
   'progress/time': '测试在 {limit} s 虚拟时间内没有结束',
   'progress/nothing left': '测试还在等待，但已经没有待处理的定时器和消息',
   'progress/still booting': '{waited} ms 后 {node} 仍在启动，因为它的工厂函数返回的 promise 还没有完成',
