@@ -184,7 +184,7 @@ export async function makeMaster(host: Host, job: Job, { shared }: CoordinatorDe
       const one = [...maps, ...reduces].find(({ runs }) => runs.has(token));
       const run = one?.runs.get(token);
       if (run !== undefined) run.pinged = host.clock.now();
-      return { drop: run === undefined };
+      return { drop: run === undefined || over() };
     },
   };
   host.serve(service);
