@@ -43,7 +43,7 @@ function explainJob(run: Run): Finding[] {
 function explainFailedJob(job: JobRecord): Finding[] {
   const { violation } = job.run;
   const isOverBudget = isAbout(violation, 'bounded work', 'bounded traffic');
-  const isStuck = isOverBudget || isAbout(violation, 'job completion', 'job failure', 'progress');
+  const isStuck = isOverBudget || isAbout(violation, 'job completion', 'job failure', 'progress', 'recovery');
   if (!isStuck && violation.kind !== 'crash') return [];
 
   // Code that can't parse a file throws, gives up or retries forever, so look for a damaged file first.

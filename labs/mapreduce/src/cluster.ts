@@ -14,7 +14,7 @@ import {
   type Sentence,
 } from '@lockstep/test-harness/suite';
 import { textOf } from '@lockstep/test-harness/suite';
-import type { Violation } from '@lockstep/test-harness/suite';
+import type { Undone, Violation } from '@lockstep/test-harness/suite';
 import { makeApp } from './apps.ts';
 import { COORDINATOR } from './boot.ts';
 import type { Driver } from './driver.ts';
@@ -26,6 +26,7 @@ import type { LabDevices } from './lab-devices.ts';
 import * as N from './numbers.ts';
 import { recordsOf, runSequentially } from './sequential.ts';
 import type { Input, Sequential } from './sequential.ts';
+import { countedAbsentees, describeProgress, lingeringWorker, unendedJob, type JobState } from './undone.ts';
 import type { Watch } from './watch.ts';
 import { broken, say } from './words.ts';
 
@@ -55,6 +56,17 @@ const JOB_MS = 60_000;
 
 /** No message of the playground travels for this long. */
 const IN_FLIGHT_MS = 100;
+
+/** The options of {@link Cluster.settle}. */
+export interface SettleOptions {
+  /** The job's workers. Default: all. */
+  readonly workers?: readonly NodeId[];
+  /** Those that stay paused, or cut off from the coordinator. Workers that are down needn't be listed. */
+  readonly without?: readonly NodeId[];
+  /** How long the workers may take to exit once the job is over. */
+  readonly exitMs?: number;
+  readonly mayFail?: boolean;
+}
 
 /** The expected result of a job. */
 export interface Expected extends Sequential {
@@ -299,6 +311,45 @@ export class Cluster extends BaseCluster<Driver> {
     });
   }
 
+  /**
+   * Has a quiet period in which the job must end, and then one in which its workers must exit. Unlike `quiet`, it
+   * repairs nothing. A worker that is down stays down, because its first request could wake the coordinator.
+   */
+  async settle(withinMs: number, options: SettleOptions = {}): Promise<void> {
+    const { workers = this.workers, without: away = [], exitMs = N.EXIT_MS, mayFail = false } = options;
+    const without = workers.filter((node) => away.includes(node) || !this.world.isUp(node));
+    const present = [COORDINATOR, ...workers.filter((node) => !without.includes(node))];
+    if (!this.isOver)
+      await this.world.quiet({ without, withinMs, undone: () => unendedJob(this.#stateOf(present)) });
+    if (!mayFail) this.#rejectFailure();
+    await this.world.quiet({ without, withinMs: exitMs, undone: () => this.undone(present) });
+  }
+
+  protected override undone(present: readonly NodeId[]): Undone | undefined {
+    // Only the coordinator hands out tasks, and knows that the job is over.
+    if (!present.includes(COORDINATOR)) return undefined;
+    const state = this.#stateOf(present);
+    const showsProgress = this.world.settings['showsProgress'] === true;
+    return (
+      unendedJob(state) ?? lingeringWorker(state) ?? (showsProgress ? countedAbsentees(state) : undefined)
+    );
+  }
+
+  protected override get recoveryMs(): number {
+    return JOB_MS + N.EXIT_MS;
+  }
+
+  override drawMinority(among: readonly NodeId[] = this.workers): NodeId[] {
+    return super.drawMinority(among);
+  }
+
+  #stateOf(machines: readonly NodeId[]): JobState {
+    const present = machines.filter((node) => node !== COORDINATOR);
+    const working = present.filter((node) => !this.isFinished(node));
+    const hasAllOutputs = this.watch.committed.size >= this.#keys.length;
+    return { progress: this.progress, present, working, hasAllOutputs };
+  }
+
   /** True if a worker is up and reports that it's finished. */
   isFinished(node: NodeId): boolean {
     const driver = this.world.driver(node);
@@ -308,7 +359,7 @@ export class Cluster extends BaseCluster<Driver> {
   /** Waits until `condition` holds or the job is over. */
   when(what: string | Sentence, condition: () => boolean, everyMs = 1, withinMs = 60_000): Promise<boolean> {
     const violation = (): Violation => {
-      const values = { what: textOf(what), waited: withinMs, progress: this.#describe() };
+      const values = { what: textOf(what), waited: withinMs, progress: describeProgress(this.progress) };
       return broken('job completion/never', values, { kind: 'liveness' });
     };
     return this.untilMilestone(() => condition() || this.isOver, { withinMs, everyMs, violation }, false);
@@ -421,17 +472,7 @@ export class Cluster extends BaseCluster<Driver> {
   }
 
   #late(withinMs: number): Violation {
-    const values = { waited: Math.round(withinMs), progress: this.#describe() };
+    const values = { waited: Math.round(withinMs), progress: describeProgress(this.progress) };
     return broken('job completion/late', values, { kind: 'liveness' });
-  }
-
-  #describe(): Sentence {
-    const { progress } = this;
-    if (progress === undefined) return say('no answer', {});
-    const phases = (['map', 'reduce'] as const).map((phase) => {
-      const { total, done, running, attempts } = progress[phase];
-      return say('phase', { done, total, phase, running, attempts });
-    });
-    return say('counted', { phases, workers: progress.workers });
   }
 }

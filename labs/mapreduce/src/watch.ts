@@ -37,6 +37,8 @@ export class Watch implements Judge<Seen> {
   readonly committed = new Set<string>();
   /** How often each machine has called map. */
   readonly mappers = new Map<NodeId, number>();
+  /** The machines on which a call of map has returned. Only these can have map output. */
+  readonly sources = new Set<NodeId>();
   /** Calls of map and reduce that haven't returned, by record or key. A later call replaces an earlier one. */
   readonly unfinished = new Map<string, OpenCall>();
   /** True if the coordinator has counted more running map tasks than workers in the latest job. */
@@ -55,6 +57,7 @@ export class Watch implements Judge<Seen> {
       case 'mapped':
         this.unfinished.delete(`map ${seen.path} ${seen.line}`);
         this.mapping.delete(node);
+        this.sources.add(node);
         return undefined;
       case 'reducing':
         this.reduced.set(seen.key, (this.reduced.get(seen.key) ?? 0) + 1);
@@ -143,6 +146,7 @@ export class Watch implements Judge<Seen> {
     this.reduced.clear();
     this.mapping.clear();
     this.mappers.clear();
+    this.sources.clear();
     this.reducing.clear();
     this.mostMapping = this.mostReducing = 0;
     this.committed.clear();

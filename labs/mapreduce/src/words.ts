@@ -100,6 +100,12 @@ const ENGLISH = {
   ],
   'job completion/lines': 'map was called for {count} of the {total} lines of in/0',
   'worker exit/late': "The job ended {waited} ms ago, but these workers haven't finished: {workers, }.",
+  'undone/boot': "the coordinator still hasn't started",
+  'undone/job': "the job still isn't over: {phases; }",
+  'undone/success': "every output is committed, but the coordinator hasn't reported success: {phases; }",
+  'undone/exit': "{node} hasn't exited, although the job has succeeded",
+  'undone/exit after failure': "{node} hasn't exited, although the job has failed",
+  'undone/workers': 'progress() still reports workers = {counted}, but it can be at most {present}',
   'mappers started': '{count} workers to begin mapping',
   'taken by a duplicate': [
     "n3 got the task that n2 was still running, just after n2's old requests had arrived again. ",

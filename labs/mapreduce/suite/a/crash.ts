@@ -50,7 +50,7 @@ export const crash = defineTest<Cluster, Crashes>({
       await cluster.sleep(downMs);
       cluster.restart(node);
     }
-    await cluster.succeed(mapMs + reduceMs + SLACK_MS + crashes.length * PER_FAILURE_MS);
+    await cluster.settle(mapMs + reduceMs + SLACK_MS + crashes.length * PER_FAILURE_MS);
   },
 });
 

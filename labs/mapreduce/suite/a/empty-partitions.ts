@@ -11,7 +11,7 @@ export const emptyPartitions = defineTest<Cluster, Input[]>({
   about:
     'Most of the thirty reduce tasks get no keys. The job must still produce thirty output files, some ' +
     'of them empty (paper §2.2: R output files). A second job has no input at all.',
-  points: 3,
+  points: 2,
   servers: 3,
   network: reliable,
   situations: { 'both jobs were done': 'always' },

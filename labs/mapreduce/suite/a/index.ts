@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../quiet/tests.ts';
 import { questionWorlds } from '../worlds/tests.ts';
 import { crash, leftovers, silentReducer, silentWorker } from './crash.ts';
 import { earlyExit } from './early-exit.ts';
@@ -34,5 +35,6 @@ export const partA = definePart<Cluster>({
     silentReducer,
     questionWorlds.restart,
     questionWorlds.silence,
+    quietWorlds.A,
   ],
 });

@@ -36,7 +36,7 @@ export const splits = defineTest<Cluster, Shape>({
     'A split may end anywhere: inside a line, inside a character, or exactly at a newline. A line ' +
     'belongs to the split in which it starts, and each record must be mapped once, in full (paper §3.1). ' +
     'The input includes empty files, empty lines, and lines longer than a split.',
-  points: 3,
+  points: 2,
   servers: 3,
   network: reliable,
   situations: { 'every record was mapped once': 'always' },

@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../quiet/tests.ts';
 import { apartWorlds, scaleWorlds } from '../scale/tests.ts';
 import { orderWorlds } from '../worlds/any-order.ts';
 import { eventWorlds, questionWorlds, transitionWorlds, worlds } from '../worlds/tests.ts';
@@ -54,5 +55,6 @@ export const partB = definePart<Cluster>({
     questionWorlds.duplicate,
     questionWorlds.fetch,
     questionWorlds.loss,
+    quietWorlds.B,
   ],
 });

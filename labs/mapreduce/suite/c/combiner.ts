@@ -12,7 +12,7 @@ export const combiner = defineTest<Cluster, Input[]>({
     'The same numbers are summed without a combiner and then with one, and the output must be the same. ' +
     "Map workers merge each key's values before writing them, so the second job may send at most 60% as " +
     'many bytes (paper §4.3).',
-  points: 3,
+  points: 2,
   servers: 3,
   network: reliable,
   situations: { 'both jobs were done': 'always' },

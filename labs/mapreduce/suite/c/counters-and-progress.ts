@@ -11,7 +11,7 @@ export const counters = defineTest<Cluster, { inputs: Input[]; places: number[] 
   about:
     'Workers crash and lose their disks, tasks run again, and messages are lost. The counters must still ' +
     'match a sequential run (paper §4.9: duplicate executions are eliminated).',
-  points: 3,
+  points: 2,
   servers: 4,
   network: unreliable,
   situations: { 'a map task was executed twice': 'always' },

@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../quiet/tests.ts';
 import { scaleJobs } from '../scale/tests.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { randomJobs, refinedWorlds } from '../worlds/tests.ts';
@@ -35,5 +36,6 @@ export const partC = definePart<Cluster>({
     stuckAlone,
     everyFailure,
     manyBadRecords,
+    quietWorlds.C,
   ],
 });

@@ -36,7 +36,7 @@ function scaleTest(id: string, plan: (draw: Draw) => Step[], points?: number): T
 }
 
 /** Runs small jobs with extreme durations, delays, options and numbers of faults. */
-export const scaleWorlds = scaleTest('mapreduce/B/scale-worlds', drawSteps, 7);
+export const scaleWorlds = scaleTest('mapreduce/B/scale-worlds', drawSteps, 5);
 
 /** A run of {@link scaleWorlds} has one such job, and a wrong rule for avoiding workers gets through most of them. */
 export const apartWorlds: Test<Cluster> = {

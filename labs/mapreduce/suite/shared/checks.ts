@@ -3,7 +3,7 @@ import type { Cluster, JobOptions } from '../../src/cluster.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
 import { broken } from '../../src/words.ts';
-import { COMBINED_PERCENT } from './limits.ts';
+import { COMBINED_PERCENT, EXIT_MS } from './limits.ts';
 
 /**
  * Checks that the coordinator reports a failed job and its cause, and that the workers exit. A job with a
@@ -17,6 +17,14 @@ export async function checkFailure(cluster: Cluster, withinMs: number, thrown = 
     cluster.world.fail(broken(thrown === '' ? 'job failure/no input' : 'job failure/unsaid', said));
   }
   await cluster.exit();
+}
+
+/** Restarts a worker after the job has ended. It must learn that in a quiet period, and exit. */
+export async function checkLateWorker(cluster: Cluster): Promise<void> {
+  const late = cluster.draw.pick(cluster.workers);
+  cluster.crash(late);
+  const without = cluster.workers.filter((node) => node !== late && !cluster.world.isUp(node));
+  await cluster.quiet({ without, withinMs: EXIT_MS });
 }
 
 /**

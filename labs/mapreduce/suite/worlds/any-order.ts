@@ -5,6 +5,7 @@ import { COORDINATOR } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { recordsOf } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
+import { checkLateWorker } from '../shared/checks.ts';
 import { PER_FAILURE_MS, SLACK_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -57,6 +58,7 @@ export const orderWorlds = defineGeneralTest<Cluster, Drawn<typeof JOB>[]>({
     cluster.boundExtraMapCalls(records);
     cluster.network.use(compose(reliable(), duplication(0.1, AGAIN_MS)));
     for (const job of jobs) await playJob(cluster, job);
+    await checkLateWorker(cluster);
   },
 });
 

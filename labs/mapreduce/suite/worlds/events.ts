@@ -41,7 +41,7 @@ export async function playEvents(
   // A task with a bad record or key runs three times.
   const workMs = (mapMs + reduceMs) * (job.isPoisoned ? 3 : 1);
   const restartsMs = unreported === undefined ? 0 : (cluster.workers.length + 1) * PER_FAILURE_MS;
-  await cluster.succeed(workMs + SLACK_MS + strikes.length * PER_FAILURE_MS + restartsMs);
+  await cluster.settle(workMs + SLACK_MS + strikes.length * PER_FAILURE_MS + restartsMs);
 }
 
 /** The situation that the graded test must reach. */

@@ -190,7 +190,7 @@ async function failPower(cluster: Cluster, withinMs: number): Promise<void> {
   const before = cluster.reduceCallsOn(keys);
   for (const node of machines) cluster.crash(node);
   repair(cluster, machines);
-  await cluster.succeed(withinMs);
+  await cluster.settle(withinMs);
   const again = cluster.reduceCallsOn(keys) - before;
   cluster.world.bound('reduce calls for committed keys', again, { atMost: 0 });
 }
@@ -247,9 +247,9 @@ export async function disturbJob(
   const gone = leave(cluster, world);
   const isApart = world.leavingBy === 'apart' && gone.length > 0;
   const apartMs = 2 * workMs + callMs + APART_MS;
-  await cluster.finish(isApart ? apartMs : withinMs + gone.length * PER_FAILURE_MS);
   // A worker that can't reach the other workers can still reach the coordinator.
-  await cluster.exit(cluster.workers.filter((node) => isApart || !gone.includes(node)));
+  if (isApart) await cluster.settle(apartMs);
+  else await cluster.settle(withinMs + gone.length * PER_FAILURE_MS, { without: gone });
   if (gone.length > 0 && !isApart) {
     await cluster.sleep(PER_FAILURE_MS);
     const atMost = cluster.workers.length - gone.length;

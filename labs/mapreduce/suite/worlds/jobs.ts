@@ -4,7 +4,13 @@ import type { Drawn } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Cluster, Expected, JobOptions } from '../../src/cluster.ts';
 import { drawInputs } from '../../src/text.ts';
-import { checkCombiner, checkFailure, checkMapBackups, checkTries } from '../shared/checks.ts';
+import {
+  checkCombiner,
+  checkFailure,
+  checkLateWorker,
+  checkMapBackups,
+  checkTries,
+} from '../shared/checks.ts';
 import {
   LINKS_MS,
   LOSSY_BYTE_MS,
@@ -267,5 +273,6 @@ export async function playJobs(cluster: Cluster, plan: JobsPlan): Promise<void> 
     cluster.renew();
     await checkCombiner(cluster, drawInputs(cluster.draw, { files: 4, lines: 160, vocabulary }), combined);
   }
+  await checkLateWorker(cluster);
   cluster.reached('all jobs were done');
 }

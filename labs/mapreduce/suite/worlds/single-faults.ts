@@ -38,8 +38,7 @@ async function prepareJob(cluster: Cluster): Promise<Performance> {
     },
     isDone: () => cluster.isOver,
     async check() {
-      await cluster.finish(SLACK_MS + 2 * PER_FAILURE_MS, POLL_MS);
-      await cluster.succeed();
+      await cluster.settle(SLACK_MS + 2 * PER_FAILURE_MS, { workers });
       const { mapped, reduced } = cluster.watch;
       const tries = [...mapped].find(([record]) => record.includes(BAD_RECORD))?.[1] ?? 0;
       cluster.world.bound('failures of a record before it was skipped', tries, { atLeast: TRIES });

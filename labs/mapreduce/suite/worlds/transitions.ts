@@ -117,7 +117,7 @@ async function playReturn(cluster: Cluster, job: Drawn<typeof RETURN>): Promise<
   await cluster.poll(() => false, TRAP_MS);
   network.use(reliable());
   // Each machine's return counts as a failure, and so does the fault.
-  await cluster.succeed(jobMs + (all.length + 1) * PER_FAILURE_MS);
+  await cluster.settle(jobMs + (all.length + 1) * PER_FAILURE_MS, { workers });
   return trap.hits.length > 0;
 }
 

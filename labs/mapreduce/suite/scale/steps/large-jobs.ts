@@ -60,7 +60,7 @@ export async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void
   }
   const lossMs = victim === undefined ? 0 : workMs + stretch(PER_FAILURE_MS, workerTimeoutMs);
   await cluster.succeedEventually(jobMs + lossMs, { sinceMs: before.now, mostAttempts });
-  await cluster.exit(nodes, stretch(EXIT_MS, workerTimeoutMs));
+  await cluster.settle(0, { workers: nodes, exitMs: stretch(EXIT_MS, workerTimeoutMs) });
   checkEqual(
     cluster,
     'input bytes done after the job',
@@ -170,7 +170,7 @@ export async function playEven(
   }
   const stuckMs = isOneStuck ? stretch(PER_FAILURE_MS, workerTimeoutMs) + STUCK_TASKS * taskMs : 0;
   await cluster.succeedEventually(2 * taskMs + stuckMs + stretch(SLACK_MS, workerTimeoutMs));
-  await cluster.exit(nodes, stretch(EXIT_MS, workerTimeoutMs));
+  await cluster.settle(0, { workers: nodes, exitMs: stretch(EXIT_MS, workerTimeoutMs) });
   checkMapBackups(cluster, isOneStuck ? cluster.worker(0) : undefined);
 }
 

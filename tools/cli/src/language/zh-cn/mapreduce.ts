@@ -56,6 +56,12 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     'n1 在 {waited} ms 前重启，此后没有开始任何任务。新一次启动的请求不是上次启动的重复消息。',
   'job completion/lines': 'in/0 共 {total} 行，只对其中 {count} 行调用了 map',
   'worker exit/late': '作业已结束 {waited} ms，这些 worker 还没有退出：{workers、}。',
+  'undone/boot': '协调者仍未启动完成',
+  'undone/job': '作业仍未结束：{phases；}',
+  'undone/success': '所有输出都已提交，协调者却还没有报告成功：{phases；}',
+  'undone/exit': '作业已经成功，{node} 却还没有退出',
+  'undone/exit after failure': '作业已经失败，{node} 却还没有退出',
+  'undone/workers': 'progress() 仍报告 workers = {counted}，但它最多只能是 {present}',
   'mappers started': '{count} 个 worker 开始执行 map',
   'taken by a duplicate':
     'n2 的旧请求刚刚再次到达，n3 就领到了 n2 仍在执行的任务。迟到的重复消息不能改变任何状态。',
