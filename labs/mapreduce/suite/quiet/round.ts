@@ -103,6 +103,7 @@ export class RoundPlayer {
       isBad: (record) => record.includes('poison') || record === 'venom',
       recordMs: callMs,
       keyMs: callMs,
+      pace: stuck === 'map' ? { [cluster.worker(0)]: STUCK } : {},
       job: {
         reduceTasks: KEYS.length,
         // A backup would also finish the task of a dead worker that the coordinator has forgotten.
@@ -111,9 +112,7 @@ export class RoundPlayer {
       },
     });
     this.#workMs = mapMs + reduceMs;
-    for (const node of this.#workers) cluster.restart(node);
-    if (stuck === 'map') await cluster.setPace(cluster.worker(0), STUCK);
-    cluster.restart(COORDINATOR);
+    for (const node of [COORDINATOR, ...this.#workers]) cluster.restart(node);
   }
 
   /** Lets a worker's first call in a phase hang. Its later calls take the usual time. Returns whether it hangs. */
