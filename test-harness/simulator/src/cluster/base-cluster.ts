@@ -1,4 +1,5 @@
 import type { NodeId } from '@lockstep/api';
+import type { DiskModel } from '../faults/disk-model.ts';
 import { disk } from '../faults/disk.ts';
 import { labrpc } from '../faults/labrpc.ts';
 import type { NetworkModel } from '../faults/network-model.ts';
@@ -155,6 +156,9 @@ export abstract class BaseCluster<Driver> {
     return labrpc({ longDelays: true });
   }
 
+  /** The disks of a quiet period, if they aren't prompt ones. */
+  protected quietDisk?(): DiskModel;
+
   /** Like {@link quiet}, with any condition. */
   protected keepQuiet(
     { without = [], withinMs = this.recoveryMs }: QuietOptions,
@@ -167,7 +171,7 @@ export abstract class BaseCluster<Driver> {
       this.heal();
       world.network.use(this.quietNetwork());
       for (const node of without) world.network.disconnect(node);
-      for (const node of world.nodes) if (!without.includes(node)) world.repair(node);
+      for (const node of world.nodes) if (!without.includes(node)) world.repair(node, this.quietDisk?.());
       for (const node of present) this.restart(node);
       for (const node of present) await untilBooted(world, node);
       await world.quiet({ without, withinMs, undone: () => undone(present) });

@@ -8,13 +8,13 @@ import { leadOf } from './facts.ts';
 import { quoteBriefly } from './values.ts';
 import { say } from './words.ts';
 
-/** The report has a row for this many nodes. */
+/** By default, the report has a row for this many nodes. */
 const MAX_ACTORS = 3;
 
 /** Returns a row for each node that should have acted. */
 export function lastActions(run: FailedRun<unknown>): Finding[] {
-  const { actors = [] } = leadOf<QuietStall>(run, 'stall') ?? {};
-  const evidence = actors.slice(0, MAX_ACTORS).map((node) => lastActionOf(run, node, actors));
+  const { actors = [], maxActors = MAX_ACTORS } = leadOf<QuietStall>(run, 'stall') ?? {};
+  const evidence = actors.slice(0, maxActors).map((node) => lastActionOf(run, node, actors));
   return evidence.length === 0 ? [] : [{ evidence }];
 }
 

@@ -410,8 +410,8 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
   timeOut(node: NodeId): void;
   /** Replaces a node's disk model. Queued writes finish at the new speed if that is sooner. */
   useDisk(node: NodeId, model: DiskModel): void;
-  /** Ends a machine's faults, apart from a crash: a pause, a pending crash, and a slow processor, clock or disk. */
-  repair(node: NodeId): void;
+  /** Ends a machine's faults, apart from a crash, and gives it this disk. By default, that's a prompt one. */
+  repair(node: NodeId, disk?: DiskModel): void;
   /** Waits for a system to recover by itself. A cluster's `quiet` ends the faults first, and then calls this. */
   quiet(period: QuietPeriod): Promise<void>;
   /** Returns the bytes on a node's disk, in all scopes or in those that begin with `scope`. */

@@ -14,13 +14,12 @@ import type { World } from './world.ts';
 const POLL_MS = { first: 5, last: 100 };
 
 /** Ends whatever a script has done to a machine, apart from a crash. */
-export function repairMachine(world: World, script: ScriptWorld, id: NodeId): void {
+export function repairMachine(world: World, script: ScriptWorld, id: NodeId, disk = promptDisk()): void {
   const node = world.node(id);
   if (node.isPaused) script.resume(id);
   if (node.slowness !== 1) script.slow(id, 1);
   if (node.clock.rate !== 1) script.bendClock(id, { rate: 1 });
   if (node.incarnation?.willCrash === true) script.crashAfterEffects(id, Infinity);
-  const disk = promptDisk();
   if (String(node.disk.model.name) !== String(disk.name)) script.useDisk(id, disk);
 }
 

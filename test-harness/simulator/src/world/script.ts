@@ -231,7 +231,7 @@ export function makeScriptWorld(
       throw new ViolationError(violation);
     },
     bound: (name, value, bound) => checkBound(options, name, value, bound),
-    repair: (id) => repairMachine(world, script, id),
+    repair: (id, disk) => repairMachine(world, script, id, disk),
     quiet: (period) => keepQuiet(world, script, options.cuts, period),
   };
   return script;
