@@ -31,3 +31,24 @@ test('the queue is linearizable', async () => {
     },
   });
 });
+
+test('the servers recover without a request', async () => {
+  await simulate({
+    server: startServer,
+    client: startClient,
+    seeds: 20,
+    async script(cluster) {
+      // One server misses all items. In some seeds, it then needs a snapshot.
+      const items = cluster.draw.integer(1, 100);
+      cluster.crash(cluster.draw.pick(cluster.servers));
+      for (let i = 0; i < items; i++) await cluster.client('c1').enqueue(cluster.token());
+      cluster.crash(...cluster.servers);
+      await cluster.quiet({
+        until: {
+          'each server has all items': ({ servers }) =>
+            servers.every((one) => one.inspect().items.length === items),
+        },
+      });
+    },
+  });
+});

@@ -1,18 +1,21 @@
 import { copyOf, type NodeId } from '@lockstep/api';
 import { BaseCluster } from '@lockstep/simulator/cluster';
+import type { DiskModel, NetworkModel } from '@lockstep/simulator/faults';
 import { Interrupted, type ScriptWorld, type Violation } from '@lockstep/simulator/suite';
-import { types } from 'node:util';
 import { violationOf, type Audit, type Problem } from './audit.ts';
 import type { Boot } from './boot.ts';
 import { brief } from './brief.ts';
-import { lookAt } from './guard.ts';
+import { Conditions, withoutNodes } from './conditions.ts';
+import { abort, fail } from './fail.ts';
 import { Recovery } from './harsh/recovery.ts';
 import { isReadBack, kindOf, type BadPrefix, type Entry } from './history.ts';
 import type { OpenRejections } from './open-rejections.ts';
+import { usualWorld, type UsualWorld } from './options.ts';
 import { isBlindWrite, outputRule } from './outputs.ts';
-import { among, runningNodes } from './running-nodes.ts';
+import { QuietCalls } from './quiet-calls.ts';
+import { among } from './running-nodes.ts';
 import { checkBytes, checkCallOptions } from './slips.ts';
-import type { Cluster, Condition, SimulationOptions } from './types.ts';
+import type { Cluster, Condition, Quiet, SimulationOptions } from './types.ts';
 
 const WAIT_MS = 10_000;
 /** After harsh faults, a workload runs on to see their damage, and until the system answers. */
@@ -53,13 +56,14 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   /** How many recorded operations had returned by then. */
   operationsDuringFaults = 0;
   readonly recovery: Recovery;
+  readonly quietCalls: QuietCalls;
   /** When harsh faults are due to end. */
   faultsDueMs: number | undefined;
   /** True once a `repeat` has begun that lasts until then. */
   hasWorkload = false;
   hasCrashed = false;
   scriptEndMs: number | undefined;
-  /** The calls of `repeat` that haven't thrown. */
+  /** The calls of `repeat` that haven't ended. */
   readonly repeats = new Set<{ readonly endMs: number }>();
   /** Listens to the nodes' calls to each other. */
   onCall: ((node: NodeId, method: string) => void) | undefined;
@@ -70,16 +74,14 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   readonly #hasRandomFaults: boolean;
   readonly #run: RunContext;
   readonly #audit: Audit;
+  readonly #conditions: Conditions;
+  readonly #usual: UsualWorld;
   readonly #paused = new Set<NodeId>();
   #tokens = 0;
-  #isInCondition = false;
 
-  constructor(
-    world: ScriptWorld<Boot>,
-    { invariants = {}, model, faults }: SimulationOptions,
-    run: RunContext,
-  ) {
+  constructor(world: ScriptWorld<Boot>, options: SimulationOptions, run: RunContext) {
     super(world);
+    const { invariants = {}, model, faults } = options;
     this.servers = world.servers;
     this.clients = world.nodes.slice(world.servers.length);
     this.#invariants = Object.entries(invariants);
@@ -87,7 +89,10 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     this.#hasRandomFaults = Boolean(faults);
     this.#run = run;
     this.#audit = run.audit;
+    this.#usual = usualWorld(options);
     this.recovery = new Recovery(run.audit);
+    this.#conditions = new Conditions(world, run.audit);
+    this.quietCalls = new QuietCalls(world, run.audit, this.#conditions);
   }
 
   get now(): number {
@@ -111,7 +116,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
       // With a method `then`, an `await` would mistake the node for a promise.
       if (typeof name === 'symbol' || name === 'then') return undefined;
       // The condition would compare a promise, and might hold forever.
-      if (this.#isInCondition)
+      if (this.#conditions.isEvaluating)
         throw new Error(`It can't call ${id} through cluster. Use the nodes in the condition's argument.`);
       return (...args: unknown[]) => this.#call(id, name, args);
     };
@@ -124,6 +129,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     const args = given.map((value) => this.#copy(value, `an argument of ${name}()`, name));
     const answered = this.recovery.ask(name, id, 'call');
     const label = `${name}(${args.map(brief).join(', ')})`;
+    this.quietCalls.checkCall(`${label} on ${id}`, origin);
     if (this.#starting([id]).length > 0) await this.started([id]);
     let call: PendingCall | undefined;
     const end = (): void => void (call && this.pending.delete(call));
@@ -166,11 +172,12 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   }
 
   async record<Result>(input: unknown, operation: () => Promise<Result>): Promise<Result> {
-    if (this.#model === undefined) this.#abort('check', 'cluster.record() needs the option model.');
+    if (this.#model === undefined)
+      abort(this.world, this.#audit, 'check', 'cluster.record() needs the option model.');
     if (typeof operation !== 'function')
-      this.#abort('check', 'cluster.record() takes an input, and then a function.');
+      abort(this.world, this.#audit, 'check', 'cluster.record() takes an input, and then a function.');
     const rule = outputRule(this.#model, input);
-    if (typeof rule === 'string') this.#abort('check', rule);
+    if (typeof rule === 'string') abort(this.world, this.#audit, 'check', rule);
     const copied = this.#copy(input, 'the input', 'record');
     const origin = this.#audit.here();
     let place: Pick<Entry, 'id' | 'node'>;
@@ -190,7 +197,9 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     }
     const [expected, accepts] = rule;
     if (!accepts(output))
-      this.#abort(
+      abort(
+        this.world,
+        this.#audit,
         'output',
         `${brief(input)} returned ${brief(output)}, but the model expects ${expected}.`,
         origin,
@@ -202,7 +211,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
       output: this.#copy(output, 'the output', 'record'),
     });
     const bad = this.#run.badPrefix;
-    if (this.history.length === bad?.length) this.#fail(bad.violation);
+    if (this.history.length === bad?.length) fail(this.world, this.#audit, bad.violation);
     return output;
   }
 
@@ -230,8 +239,8 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
 
   checkInvariants(): void {
     for (const [name, holds] of this.#invariants) {
-      const result = this.#evaluate(name, holds);
-      if (result === false) this.#abort(name, `The invariant "${name}" doesn't hold.`);
+      const result = this.#conditions.evaluate(name, holds);
+      if (result === false) abort(this.world, this.#audit, name, `The invariant "${name}" doesn't hold.`);
       if (result === true) this.#audit.cleared.add(`no node for ${name}`);
     }
   }
@@ -243,7 +252,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     const problem = withoutNodes(name, this.#audit.here());
     let result: boolean | 'vacuous' = false;
     const isMet = (): boolean => {
-      result = this.#starting().length === 0 && this.#evaluate(name, holds);
+      result = this.#starting().length === 0 && this.#conditions.evaluate(name, holds);
       return result === 'vacuous' ? this.#audit.isIntended(problem.name) : result;
     };
     const violation = (): Violation => {
@@ -266,71 +275,42 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     this.#audit.cleared.add(unawaited.name);
   }
 
-  /** Returns `vacuous` if the condition holds for an empty list of nodes. */
-  #evaluate(name: string, holds: Condition): boolean | 'vacuous' {
-    if (typeof holds !== 'function') this.#abort('check', 'A condition needs a name, and then a function.');
-    let result: unknown;
-    let isVacuous = false;
-    try {
-      this.#isInCondition = true;
-      const nodes = runningNodes(this.world, this.clients, (ids) => {
-        if (ids.length > 0) isVacuous = true;
-        else
-          this.#audit.warn({
-            name: `no client for ${name}`,
-            message: `"${name}" checks the clients, but there are none.`,
-          });
-      });
-      result = lookAt(undefined, () => holds(nodes));
-    } catch (error) {
-      const missing = this.world.nodes.filter((id) => this.world.driver(id) === undefined).join(', ');
-      const hint =
-        missing && error instanceof TypeError
-          ? `. It doesn't get the nodes that are down or starting: ${missing}`
-          : '';
-      this.#abort(name, `The condition "${name}" threw ${brief(error)}${hint}`);
-    } finally {
-      this.#isInCondition = false;
-    }
-    if (typeof result === 'boolean') return result && isVacuous ? 'vacuous' : result;
-    const given = result instanceof Promise ? 'a promise' : brief(result);
-    return this.#abort('check', `The condition "${name}" must return true or false, not ${given}.`);
+  override quiet(options?: Partial<Quiet>): Promise<void> {
+    const [call] = this.pending;
+    const busy = this.repeats.size > 0 ? 'repeat()' : call && `${call.label} on ${call.id}`;
+    return this.quietCalls.run(options, busy, async (period, undone) => {
+      await this.faults;
+      for (const id of this.world.nodes) if (period.without?.includes(id) !== true) this.#repair(id);
+      await this.keepQuiet(period, undone);
+    });
   }
 
-  #abort(property: string, message: string, origin?: Error): never {
-    const violation: Violation = {
-      kind: 'safety',
-      property,
-      message,
-      declared: { headline: 'failed check' },
-    };
-    return this.#fail(this.#audit.at(origin, violation));
+  /** `keepQuiet` would do this too, but behind the back of our records. */
+  #repair(id: NodeId): void {
+    if (this.#paused.has(id)) this.resume(id);
+    if ((this.bends.get(id)?.rate ?? 1) !== 1) this.bendClock(id, { rate: 1 });
   }
 
-  /** Fails the run in a thread of its own too, so that the script can't catch the failure. */
-  #fail(violation: Violation): never {
-    // A state that depends on the clock, such as a lease, has changed since its node's last event.
-    for (const id of this.world.nodes) this.world.driver(id)?.showState();
-    this.#audit.end(violation);
-    return this.world.fail(violation);
+  protected override quietNetwork(): NetworkModel {
+    return this.#usual.network;
   }
 
-  override repeat(ms: number, ...given: readonly (() => Promise<unknown>)[]): Promise<void> {
+  protected override quietDisk(): DiskModel {
+    return this.#usual.disk;
+  }
+
+  override repeat(ms: number, ...bodies: readonly (() => Promise<unknown>)[]): Promise<void> {
     const call = { endMs: this.now + ms };
     this.repeats.add(call);
-    // We watch the bodies, because a handler on our own promise would hide an unhandled rejection.
-    const bodies = given.map((body) => () => {
-      const result = body();
-      if (types.isPromise(result)) result.catch(() => this.repeats.delete(call));
-      return result;
-    });
     const isWorkload =
       this.recovery.healedAtMs === undefined &&
       this.faultsDueMs !== undefined &&
       this.now + ms >= this.faultsDueMs;
-    return isWorkload && bodies.length > 0
-      ? this.#repeatUntilRecovered(this.now + ms, bodies)
-      : super.repeat(ms, ...bodies);
+    const running =
+      isWorkload && bodies.length > 0
+        ? this.#repeatUntilRecovered(this.now + ms, bodies)
+        : super.repeat(ms, ...bodies);
+    return running.finally(() => this.repeats.delete(call));
   }
 
   async #repeatUntilRecovered(endMs: number, bodies: readonly (() => Promise<unknown>)[]): Promise<void> {
@@ -440,12 +420,4 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
 function notAwaited(name: string, origin: unknown): Problem {
   const message = `The script didn't wait for "${name}", which never happened. Is an \`await\` missing?`;
   return { name: `no await for ${name}`, message, origin };
-}
-
-function withoutNodes(name: string, origin: unknown): Problem {
-  return {
-    name: `no node for ${name}`,
-    message: `"${name}" held only because none of its nodes was up.`,
-    origin,
-  };
 }

@@ -10,6 +10,7 @@ export type {
   Cluster,
   Condition,
   Faults,
+  Quiet,
   Remote,
   RunningNodes,
   Simulation,

@@ -1,3 +1,4 @@
+import { slowDisk, uniformDelay, type DiskModel, type NetworkModel } from '@lockstep/simulator/faults';
 import { inspect } from 'node:util';
 import type { Faults, SimulationOptions } from './types.ts';
 
@@ -108,4 +109,18 @@ export function* seedsOf({ seed, seeds = 100 }: SimulationOptions): Generator<st
   if (!accepts(Number(count)))
     throw new TypeError(`LOCKSTEP_SEEDS must be ${expected}, not ${inspect(count)}.`);
   for (let next = 1; next <= Number(count); next++) yield String(next);
+}
+
+/** The world without faults. */
+export interface UsualWorld {
+  readonly network: NetworkModel;
+  readonly disk: DiskModel;
+}
+
+/** Returns the user's network and disk, or the defaults. */
+export function usualWorld({
+  network = uniformDelay(1, 10),
+  disk = slowDisk(),
+}: SimulationOptions): UsualWorld {
+  return { network, disk };
 }

@@ -8,15 +8,18 @@ import type { RunningNodes } from './types.ts';
  * Returns a condition's argument.
  *
  * @param onEmpty called if the condition searches a list in which no node is up. Reading the length doesn't count.
+ * @param without nodes to hide, even if they're up.
  */
 export function runningNodes(
   world: ScriptWorld<Boot>,
-  clients: readonly NodeId[],
   onEmpty: (ids: readonly NodeId[]) => void,
+  without: readonly NodeId[],
 ): RunningNodes {
+  const clients = world.nodes.slice(world.servers.length);
+  const bootOf = (id: NodeId): Boot | undefined => (without.includes(id) ? undefined : world.driver(id));
   const nodesOf = (ids: readonly NodeId[]): unknown[] => {
     const nodes = ids
-      .map((id) => world.driver(id))
+      .map(bootOf)
       .filter((boot) => boot !== undefined)
       .map(({ view }) => view);
     if (nodes.length > 0) return nodes;
@@ -30,8 +33,8 @@ export function runningNodes(
   return {
     servers: nodesOf(world.servers),
     clients: nodesOf(clients),
-    server: (id) => world.driver(among(world.servers, 'server', id))?.view,
-    client: (id) => world.driver(among(clients, 'client', id))?.view,
+    server: (id) => bootOf(among(world.servers, 'server', id))?.view,
+    client: (id) => bootOf(among(clients, 'client', id))?.view,
   };
 }
 

@@ -1,12 +1,11 @@
 import type { NodeId } from '@lockstep/api';
-import { slowDisk, uniformDelay } from '@lockstep/simulator/faults';
 import { defineTest, OWN_PART, type Test } from '@lockstep/simulator/suite';
 import type { Audit } from './audit.ts';
 import type { SimulatedCluster } from './cluster.ts';
 import { drawEpisodes, type Episode } from './harsh/plan.ts';
 import { playEpisodes } from './harsh/play.ts';
 import { countReturns } from './history.ts';
-import { faultsOf } from './options.ts';
+import { faultsOf, usualWorld } from './options.ts';
 import { drawFaults, injectFaults, type FaultPlan } from './random-faults.ts';
 import type { Subject } from './run.ts';
 import type { SimulationOptions } from './types.ts';
@@ -32,7 +31,8 @@ export function nodesOf({
 
 /** Makes a test that runs the user's script beside the random faults. */
 export function testOf(subject: Subject, audit: Audit): Test<SimulatedCluster> {
-  const { network = uniformDelay(1, 10), disk = slowDisk(), timeLimitMs } = subject;
+  const { timeLimitMs } = subject;
+  const { network, disk } = usualWorld(subject);
   const nodes = nodesOf(subject);
   const faults = faultsOf(subject);
   const harshMs =
@@ -64,6 +64,7 @@ export function testOf(subject: Subject, audit: Audit): Test<SimulatedCluster> {
       const fromMs = cluster.now;
       await subject.script(cluster);
       cluster.scriptEndMs = cluster.now;
+      cluster.quietCalls.finish();
       if ([...cluster.repeats].some(({ endMs }) => endMs > cluster.now))
         audit.warn({
           name: 'no await for repeat',

@@ -118,6 +118,16 @@ type RemoteMethod<Member> = Member extends (...args: infer Args) => infer Result
   ? (...args: Args) => Promise<Awaited<Result>>
   : never;
 
+/** The options of {@link Cluster.quiet}. */
+export interface Quiet<Server = unknown, Client = unknown> {
+  /** What the system must achieve by itself, by name. The period ends when all conditions hold at once. */
+  readonly until: Readonly<Record<string, Condition<Server, Client>>>;
+  /** Nodes that stay down, or are cut off until `heal()` or the next quiet period. The conditions don't get them. */
+  readonly without?: readonly NodeId[];
+  /** The run fails if the period takes longer. Default: 20,000. */
+  readonly withinMs?: number;
+}
+
 type TimeCalls = 'sleep' | 'sleepUntil' | 'repeat';
 type FaultCalls = 'partition' | 'cutLink' | 'mendLink' | 'heal' | 'slowDisk';
 type MessageCalls = 'next' | 'drop' | 'hold' | 'crashSender';
@@ -154,6 +164,11 @@ export interface Cluster<Server = unknown, Client = unknown, Input = unknown, Ou
   ): Promise<void>;
   /** Waits until the random faults are over, and their victims have started again. */
   healed(): Promise<void>;
+  /**
+   * Checks that the system recovers without a request. It waits for the random faults, ends the script's own faults,
+   * restarts the servers, and waits for the conditions. The script must not call a node or cause a fault meanwhile.
+   */
+  quiet(options: Quiet<Server, Client>): Promise<void>;
   isUp(id: NodeId): boolean;
   /** Crashes nodes. They lose their memory and keep their disks. */
   crash(...ids: readonly NodeId[]): void;

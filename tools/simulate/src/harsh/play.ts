@@ -1,14 +1,8 @@
 import type { NodeId } from '@lockstep/api';
-import {
-  compose,
-  duplication,
-  reordering,
-  silentLoss,
-  type DiskModel,
-  type NetworkModel,
-} from '@lockstep/simulator/faults';
+import { compose, duplication, reordering, silentLoss, type NetworkModel } from '@lockstep/simulator/faults';
 import type { ScriptWorld } from '@lockstep/simulator/suite';
 import type { SimulatedCluster } from '../cluster.ts';
+import type { UsualWorld } from '../options.ts';
 import { DEFAULT_FOR_MS, injectFaults } from '../random-faults.ts';
 import type { Faults } from '../types.ts';
 import { playAimed } from './aimed.ts';
@@ -20,12 +14,6 @@ import { playRounds } from './rounds.ts';
 /** Faults stall most systems, so time is cheap. We limit the nodes' events instead, to keep a seed fast. */
 const MAX_EVENTS = 4_000;
 
-/** The world without faults. */
-interface Usual {
-  readonly network: NetworkModel;
-  readonly disk: DiskModel;
-}
-
 /**
  * Injects harsh faults, and resolves when all have healed. Unless the user has set `forMs`, they go on beyond the
  * default time for as long as the script is in `cluster.repeat`.
@@ -34,7 +22,7 @@ export async function playEpisodes(
   episodes: readonly Episode[],
   cluster: SimulatedCluster,
   faults: Faults,
-  usual: Usual,
+  usual: UsualWorld,
 ): Promise<void> {
   const world = withinLimit(cluster, faults.maxDown ?? Infinity);
   const dueMs = world.now + (faults.forMs ?? DEFAULT_FOR_MS);
