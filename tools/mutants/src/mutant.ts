@@ -56,6 +56,17 @@ export function replace(node: ts.Node, { source }: Tools, ...texts: readonly str
   return texts.map((text) => ({ start: node.getStart(source), end: node.getEnd(), text }));
 }
 
+/** Lists all nodes below a node, in the order of the text. */
+export function descendants(node: ts.Node, tools: Tools): ts.Node[] {
+  const found: ts.Node[] = [];
+  const visit = (child: ts.Node): void => {
+    found.push(child);
+    tools.ts.forEachChild(child, visit);
+  };
+  tools.ts.forEachChild(node, visit);
+  return found;
+}
+
 /** Reports whether a value is an argument, or a property value in an object literal. */
 export function isPassedOn(node: ts.Expression, { ts }: Tools): boolean {
   const { parent } = node;

@@ -1,6 +1,7 @@
 import type ts from 'typescript';
 import { isPassedOn, replace, type Edit, type Operator, type Tools } from './mutant.ts';
 import { OMISSIONS } from './omissions.ts';
+import { PROGRESS } from './progress.ts';
 import { SLIPS } from './slips.ts';
 import { SWAPS } from './swaps.ts';
 
@@ -242,6 +243,7 @@ export const OPERATORS: Readonly<Record<string, Operator>> = {
   'early return': earlyReturn,
   ...OMISSIONS,
   ...SWAPS,
+  ...PROGRESS,
 };
 
 /** The names of all operators. */

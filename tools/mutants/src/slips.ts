@@ -1,5 +1,5 @@
 import type ts from 'typescript';
-import { replace, type Edit, type Operator, type Tools } from './mutant.ts';
+import { descendants, replace, type Edit, type Operator, type Tools } from './mutant.ts';
 
 /** Reads a value again after an `await`, instead of using the copy that was taken or sent before it. */
 function currentValue(node: ts.Node, tools: Tools): Edit[] {
@@ -86,16 +86,6 @@ function hasWaitedSince(declaration: ts.Node, use: ts.Node, tools: Tools): boole
   return descendants(owner, tools).some(
     (node) => ts.isAwaitExpression(node) && node.pos >= declaration.end && node.end <= until,
   );
-}
-
-function descendants(node: ts.Node, tools: Tools): ts.Node[] {
-  const found: ts.Node[] = [];
-  const visit = (child: ts.Node): void => {
-    found.push(child);
-    tools.ts.forEachChild(child, visit);
-  };
-  tools.ts.forEachChild(node, visit);
-  return found;
 }
 
 /** Drops a guard that follows an `await` in its function. */

@@ -11,6 +11,13 @@ export function addMutants(program: Command, io: Io, settle: (status: number) =>
       "tested with only the first seed, and mutants that don't compile aren't counted. After an\n" +
       'interruption, the same command continues where it stopped.',
   );
+  const progress = said(
+    io,
+    'These operators imitate bugs of progress, which a later request often hides:\n' +
+      "  dropped wake-up  one of a function's callers, or a callback, doesn't wake a loop\n" +
+      '  retry waits      a loop stops after one round, until something starts it again\n' +
+      "  timer not set    a periodic task runs once, or one caller doesn't set a timer again",
+  );
   program
     .command('mutants')
     .description('Make small changes to a solution, one at a time, and show which ones the suite misses.')
@@ -42,7 +49,7 @@ export function addMutants(program: Command, io: Io, settle: (status: number) =>
       parseCount,
     )
     .option('--json <file>', 'write the outcomes as JSON (lockstep-mutants/1, see docs/results-schema.md)')
-    .addHelpText('after', `\n${closing}`)
+    .addHelpText('after', `\n${progress}\n\n${closing}`)
     .action(async (lab: string, options: MutantsOptions) => {
       const { mutants } = await import('./mutants.ts');
       settle(await mutants(io, lab, options));
