@@ -21,6 +21,8 @@ export interface QuietPeriod {
   /** The nodes that stay down or cut off. The report names them. */
   readonly without: readonly NodeId[];
   readonly withinMs: number;
+  /** Allows other threads of the script to cause faults or send requests. That ends the period without a verdict. */
+  readonly isInterruptible?: boolean;
   /** Looks at the lab's own state. It must not call a node, because a request may do the work. */
   readonly undone: () => Undone | undefined;
 }

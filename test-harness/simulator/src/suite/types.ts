@@ -416,6 +416,8 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
   quiet(period: QuietPeriod): Promise<void>;
   /** Returns the bytes on a node's disk, in all scopes or in those that begin with `scope`. */
   diskBytes(node: NodeId, scope?: string): number;
+  /** Returns the values on a node's disk, in all scopes. They aren't copies, so never change them. */
+  diskValues(node: NodeId): unknown[];
 
   /** Reports that the run has reached one of the test's `situations`. */
   reached(situation: string): void;

@@ -212,6 +212,13 @@ export class SimDisk {
     return bytes;
   }
 
+  /** Returns the values of all scopes, including those of unfinished writes. */
+  values(): unknown[] {
+    return [...this.#visible.values()].flatMap((contents) =>
+      Array.from(contents.values(), ({ value }) => value),
+    );
+  }
+
   /** Finishes a write. */
   end(write: PendingWrite): void {
     const index = this.#pending.indexOf(write);

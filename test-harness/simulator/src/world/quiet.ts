@@ -35,6 +35,7 @@ export async function keepQuiet(
   script.note(without.length === 0 ? say('quiet', {}) : say('quiet/without', { without }));
   for (let pollMs = POLL_MS.first; ; pollMs = Math.min(2 * pollMs, POLL_MS.last)) {
     await script.sleep(pollMs);
+    if (cuts.actions > actions && period.isInterruptible === true) return;
     if (cuts.actions > actions) rejectInOwnTest('the test caused a fault or sent a request during quiet()');
     const left = undone();
     if (left === undefined) break;

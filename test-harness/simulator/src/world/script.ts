@@ -265,6 +265,7 @@ type NodeControl = Pick<
   | 'timeOut'
   | 'useDisk'
   | 'diskBytes'
+  | 'diskValues'
 >;
 
 function makeNodeControl(world: World, scheduler: ScriptScheduler, options: ScriptOptions): NodeControl {
@@ -306,6 +307,7 @@ function makeNodeControl(world: World, scheduler: ScriptScheduler, options: Scri
       world.facts?.add(id, { kind: 'measured', what: 'disk', scope });
       return bytes;
     },
+    diskValues: (id) => world.node(id).disk.values(),
     timeOut: (id) => {
       // Some designs compare the clock with a deadline when their timer fires.
       faults.bendClock(id, { skewMs: LONGEST_TIMEOUT_MS });

@@ -96,6 +96,16 @@ describe('a quiet period', () => {
     expect([verdict.status, quietPeriods]).toEqual(['pass', undefined]);
   });
 
+  it('ends without a verdict if it may be interrupted', async () => {
+    const script = async (cluster: Cluster): Promise<void> => {
+      void cluster.sleep(50).then(() => cluster.heal());
+      const undone = (): Undone => ({ what: 'nothing is done', actors: [] });
+      await cluster.world.quiet({ without: [], withinMs: 1000, isInterruptible: true, undone });
+    };
+    const { verdict, quietPeriods } = await run(Infinity, script, true);
+    expect([verdict.status, quietPeriods]).toEqual(['pass', undefined]);
+  });
+
   it('fails an own test that acts meanwhile', async () => {
     const { verdict } = await run(Infinity, disturbed, true);
     expect(verdict).toMatchObject({ message: expect.stringContaining('during quiet()') });
