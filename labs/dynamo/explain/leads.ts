@@ -1,7 +1,7 @@
 /* What a judge or a test attaches to a violation, so that an explainer knows where to start. */
 import type { NodeId } from '@lockstep/api';
 import type { Lead, LostValue } from '@lockstep/test-harness/explain';
-import type { Occurrence } from '@lockstep/test-harness/suite';
+import type { Occurrence, QuietStall } from '@lockstep/test-harness/suite';
 
 /** A read is missing a version. */
 export interface Lost extends LostValue {
@@ -10,6 +10,11 @@ export interface Lost extends LostValue {
   readonly missingOn?: NodeId;
   /** When the write was confirmed, and how many servers had to store it first. */
   readonly confirmed?: { readonly atMs: number; readonly quorum: number };
+}
+
+/** A quiet period has ended. If a server's disk lacks a version, `lost` names it. */
+export interface Unreplicated extends QuietStall {
+  readonly lost?: Lost;
 }
 
 /** A read returned a version that a client had replaced or removed. */

@@ -1,13 +1,14 @@
-import { ANSWER_MS, SETTLE_MS } from '@lockstep/api';
+import { ANSWER_MS, FORGET_MS, SETTLE_MS } from '@lockstep/api';
 import type { DynamoData, DynamoUpdate, NodeId } from '@lockstep/api';
 import { promptDisk, labrpc } from '@lockstep/test-harness/faults';
-import { ClientTasks, cut, ServerCluster } from '@lockstep/test-harness/services';
+import { ClientTasks, cut, ServerCluster, type QuietOptions } from '@lockstep/test-harness/services';
 import { EXCUSED, Interrupted } from '@lockstep/test-harness/suite';
-import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, Undone, Violation } from '@lockstep/test-harness/suite';
 import { Driver } from './boot.ts';
-import type { DynamoSettings, Look } from './boot.ts';
+import type { DynamoSettings, Look, Write } from './boot.ts';
 import { cartOf, itemsOf } from './cart.ts';
 import type { Change } from './changes.ts';
+import { Duties } from './duties.ts';
 import { withLength } from './values.ts';
 import { broken, say, withHints } from './words.ts';
 
@@ -33,6 +34,7 @@ export class Cluster extends ServerCluster<Driver> {
   #inReach: { readonly servers: readonly NodeId[]; readonly since: number } | undefined;
   readonly #answers = new Map<NodeId, number>();
   readonly #valueBytes: number;
+  readonly #duties: Duties;
   #writes = 0;
   #settled = 0;
   #faults = 0;
@@ -43,6 +45,7 @@ export class Cluster extends ServerCluster<Driver> {
     this.servers = world.servers;
     const { valueBytes = 0 }: DynamoSettings = world.settings;
     this.#valueBytes = valueBytes;
+    this.#duties = new Duties(world);
   }
 
   /** Reads a key. Returns `undefined` if the server is down, or crashes before it answers. */
@@ -53,14 +56,24 @@ export class Cluster extends ServerCluster<Driver> {
   /** Writes a new value that replaces the versions in `look`. With `bytes`, the value has at least that length. */
   async put(server: NodeId, key: string, look?: Look, bytes = 0): Promise<void> {
     const id = withLength(this.#name('v'), bytes).padEnd(this.#valueBytes, '.');
-    await this.#ask(server, 'put', key, (driver) => driver.write({ key, id, isRemoval: false, look }));
+    await this.#ask(server, 'put', key, (driver) =>
+      this.#write(server, driver, { key, id, isRemoval: false, look }),
+    );
   }
 
   /** Removes the versions in `look`. */
   async remove(server: NodeId, key: string, look: Look | undefined): Promise<void> {
     if (look === undefined) return;
     const id = this.#name('r');
-    await this.#ask(server, 'remove', key, (driver) => driver.write({ key, id, isRemoval: true, look }));
+    await this.#ask(server, 'remove', key, (driver) =>
+      this.#write(server, driver, { key, id, isRemoval: true, look }),
+    );
+  }
+
+  async #write(server: NodeId, driver: Driver, write: Write): Promise<void> {
+    this.#duties.replacing(write.look?.values);
+    await driver.write(write);
+    this.#duties.written(server, write);
   }
 
   /** Reads the key `cart`, merges its siblings by their union, and writes it back with this item. */
@@ -99,7 +112,7 @@ export class Cluster extends ServerCluster<Driver> {
       const look = await driver.read(key);
       const items = new Set(look.values.flatMap((value) => itemsOf(value) ?? []));
       change(items);
-      await driver.write({ key, id: cartOf(number, items), isRemoval: false, look });
+      await this.#write(server, driver, { key, id: cartOf(number, items), isRemoval: false, look });
     });
   }
 
@@ -110,6 +123,7 @@ export class Cluster extends ServerCluster<Driver> {
 
   /** Writes a value that isn't unique, or removes the versions in `look` if `text` is undefined. */
   async writeText(server: NodeId, key: string, text: string | undefined, look?: Look): Promise<void> {
+    this.#duties.replacing(look?.values);
     await this.#ask(server, text === undefined ? 'remove' : 'put', key, (driver) =>
       driver.writeText(key, text, look),
     );
@@ -131,7 +145,12 @@ export class Cluster extends ServerCluster<Driver> {
     const { world } = this;
     const [atMs, before] = [world.now, world.counters(server).diskWrites];
     const boot = world.driver(server);
-    await this.#ask(server, 'setMembers', members.join(' '), (driver) => driver.setMembers(members, change));
+    await this.#ask(server, 'setMembers', members.join(' '), async (driver) => {
+      const announcement = { node: server, members, change };
+      this.#duties.changing(announcement);
+      await driver.setMembers(members, change);
+      this.#duties.changed(announcement);
+    });
     // If a crash interrupted the call, the server may not have had time to write to disk.
     const hasReturned = boot !== undefined && world.driver(server) === boot && this.#wasInReach(server, atMs);
     const isUnwritten = hasReturned && world.counters(server).diskWrites === before;
@@ -148,18 +167,20 @@ export class Cluster extends ServerCluster<Driver> {
     this.#inReach = { servers, since: this.world.now };
   }
 
-  /** Ends all faults, and waits until all servers are up. */
-  repair(): Promise<void> {
+  /** Ends all faults, and waits until all servers are up. The servers in `without` stay down or are cut off. */
+  repair(without: readonly NodeId[] = []): Promise<void> {
+    const present = this.#allBut(without);
     return this.world.uncut(async () => {
       this.network.heal();
-      this.network.use(labrpc());
-      for (const server of this.servers) {
+      this.network.use(without.length === 0 ? labrpc() : this.quietNetwork());
+      for (const server of without) this.network.disconnect(server);
+      for (const server of present) {
         this.world.useDisk(server, promptDisk());
         this.world.crashAfterEffects(server, Infinity);
         this.restart(server);
       }
-      await this.ready();
-      this.#inReach = undefined;
+      await this.ready(present);
+      if (without.length === 0) this.#inReach = undefined;
     });
   }
 
@@ -189,10 +210,60 @@ export class Cluster extends ServerCluster<Driver> {
     }
   }
 
-  /** Ends all faults, waits until the replicas must have converged, and calls {@link look}. */
+  /**
+   * Ends all faults, and sends nothing until the replicas must have converged. By then, each confirmed value must be on
+   * the disks that it belongs on.
+   */
+  override quiet({ without = [], withinMs = this.recoveryMs }: QuietOptions = {}): Promise<void> {
+    return this.world.uncut(async () => {
+      for (const server of this.#allBut(without)) this.world.repair(server);
+      await this.repair(without);
+      await this.converge({ without, withinMs });
+    });
+  }
+
+  /** Like {@link quiet}, but it leaves the links, disks and clocks as they are. */
+  converge(
+    { without = [], withinMs = this.recoveryMs }: QuietOptions = {},
+    isInterruptible = false,
+  ): Promise<void> {
+    const { world } = this;
+    const [present, sinceMs] = [this.#allBut(without), world.now];
+    return world.uncut(async () => {
+      await world.quiet({ without, withinMs, isInterruptible, undone: () => this.undone(present, sinceMs) });
+      // The disks don't show whether a removal or an update has arrived. Only a read does, and it must wait.
+      await this.sleepUntil(sinceMs + withinMs);
+      if (!isInterruptible) this.#duties.converged(present, sinceMs);
+    });
+  }
+
+  /** Continues a quiet period of all servers, until they have deleted their hints and the replaced values. */
+  dropExtraCopies(): Promise<void> {
+    return this.#stayQuiet(SETTLE_MS, () => this.#duties.extraCopy(this.servers));
+  }
+
+  /** Continues a quiet period of all servers, until no disk holds more than `bytes`. Remove every key first. */
+  dropTombstones(bytes: number): Promise<void> {
+    return this.#stayQuiet(FORGET_MS, () => this.#duties.leftover(this.servers, bytes));
+  }
+
+  #stayQuiet(withinMs: number, undone: () => Undone | undefined): Promise<void> {
+    return this.world.uncut(() => this.world.quiet({ without: [], withinMs, undone }));
+  }
+
+  /** @param sinceMs the start of the period. A write that was still waiting then has a later deadline. */
+  protected override undone(present: readonly NodeId[], sinceMs = Infinity): Undone | undefined {
+    return this.#duties.missingCopy(present, sinceMs);
+  }
+
+  protected override get recoveryMs(): number {
+    return SETTLE_MS;
+  }
+
+  /** Like {@link quiet}, followed by {@link look}. Other threads may keep sending requests meanwhile. */
   async settle(keys: readonly string[]): Promise<void> {
     await this.repair();
-    await this.world.uncut(() => this.world.sleep(SETTLE_MS));
+    await this.converge({}, true);
     await this.look(keys);
   }
 
@@ -263,6 +334,10 @@ export class Cluster extends ServerCluster<Driver> {
     if (quorum === 1) return broken('availability/alone', values, facts);
     const hints = copies < this.servers.length ? [say('use stand-ins', {})] : [];
     return withHints(broken('availability/no answer', values, facts), hints);
+  }
+
+  #allBut(servers: readonly NodeId[]): NodeId[] {
+    return this.servers.filter((server) => !servers.includes(server));
   }
 
   #wasInReach(server: NodeId, from: number): boolean {

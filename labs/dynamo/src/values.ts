@@ -4,6 +4,7 @@
  */
 
 const WITH_LENGTH = /^<v\d+-[0-9a-f]+\+(\d+)>/;
+const ID = /<v\d+-[0-9a-f]+(?:\+\d+)?>/g;
 /** The filler consists of numbered blocks of this length, so swapping two pieces changes the value. */
 const BLOCK = 61;
 /** How many characters of a damaged value are shown. Keys up to this length aren't abbreviated. */
@@ -38,6 +39,14 @@ export function idOf(value: string): string {
   // Compare the lengths first, because a store could claim any length.
   const isIntact = value.length === lengthOf(id) && value === valueOf(id);
   return isIntact ? id : `${value.slice(0, SHOWN)}… (${value.length})`;
+}
+
+/** Returns the ids that appear anywhere in some plain data, without their padding. */
+export function idsIn(data: unknown): string[] {
+  if (typeof data === 'string') return data.match(ID) ?? [];
+  if (typeof data !== 'object' || data === null || ArrayBuffer.isView(data)) return [];
+  const parts = Symbol.iterator in data ? [...(data as Iterable<unknown>)] : Object.entries(data).flat();
+  return parts.flatMap(idsIn);
 }
 
 /** Abbreviates the padding of a long key, which would otherwise fill several lines of a report. */

@@ -126,6 +126,21 @@ const ENGLISH = {
     "{node} didn't answer {what} within {limit} ms. The quorum is 1, so {node} must answer even if it can't reach ",
     'any other server.',
   ],
+  // What a quiet period has left undone.
+  'undone replica': "{node}'s disk still lacks {value}, which a client wrote to {key} on {writer}",
+  'undone copies':
+    'the value {value} of {key} is on disk only on {holders, }, but it belongs on {copies} of the members {members, }',
+  'undone move': '{lack}. {node} got those members in change {change}, and every server must learn of it',
+  'undone handoff': [
+    'the value {value} of {key}, written on {writer}, is still on disk on {holders, }. It belongs on only {copies} ',
+    "of them, so a hint hasn't been deleted",
+  ],
+  'undone replacement':
+    'the value {value} of {key} is still on disk on {holders, }, although a client replaced or removed it on {replacer}',
+  'undone cleanup': [
+    "{node}'s disk still holds {bytes} bytes. Clients have removed every key, so the tombstones should be gone, ",
+    'and the limit is {limit}',
+  ],
   after: '{operation} after reading {seen}',
   confirmed: '{operation}: confirmed',
   nothing: 'nothing',

@@ -12,7 +12,7 @@ const merged = defineTest<Cluster>({
     'This is Figure 3 of the paper: two servers share a version, are partitioned, and then each replace ' +
     'that version. The store must keep both new versions and drop the old one. A client then reads both ' +
     'versions and replaces them with a single one.',
-  points: 3,
+  points: 2,
   servers: 3,
   situations: { [BOTH]: 'always' },
   async run(cluster) {

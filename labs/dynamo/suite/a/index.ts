@@ -1,7 +1,7 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { crashWorlds, mergeWorlds, questionWorlds, storms } from '../worlds/tests.ts';
+import { crashWorlds, mergeWorlds, questionWorlds, quietWorlds, storms } from '../worlds/tests.ts';
 import { alone } from './alone.ts';
 import { backgroundSync } from './background-sync.ts';
 import { concurrentVersions } from './concurrent-versions.ts';
@@ -25,6 +25,7 @@ export const partA = definePart<Cluster>({
     crashWorlds.A,
     mergeWorlds.A,
     scaleWorlds.A,
+    quietWorlds.A,
     questionWorlds.context,
   ],
 });

@@ -11,7 +11,7 @@ const forgotten = defineTest<Cluster>({
   about:
     'Clients write 200 keys and remove them. Once all servers know about the removals, the tombstones ' +
     'must disappear from their disks. This must also work if one server missed the removals.',
-  points: 8,
+  points: 7,
   servers: 3,
   async run(cluster) {
     const keys = keyNames(200);

@@ -1,7 +1,7 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { backlogWorlds, scaleWorlds, singleServer } from '../scale/tests.ts';
-import { crashWorlds, lifeWorlds, questionWorlds, storms } from '../worlds/tests.ts';
+import { crashWorlds, lifeWorlds, questionWorlds, quietWorlds, storms } from '../worlds/tests.ts';
 import { cleanup } from './cleanup.ts';
 import { comparedIsDurable, costOfADifference, costOfARestart } from './cost-of-a-difference.ts';
 import { interruptions } from './interruptions.ts';
@@ -29,6 +29,7 @@ export const partB = definePart<Cluster>({
     scaleWorlds.B,
     singleServer,
     backlogWorlds.B,
+    quietWorlds.B,
     questionWorlds.tombstone,
   ],
 });

@@ -6,6 +6,7 @@ import {
   lifeWorlds,
   manyKeys,
   questionWorlds,
+  quietWorlds,
   rewriteWorlds,
   storms,
   transitionWorlds,
@@ -42,6 +43,7 @@ export const partC = definePart<Cluster>({
     backlogWorlds.C,
     transitionWorlds,
     rewriteWorlds,
+    quietWorlds.C,
     questionWorlds.owner,
   ],
 });

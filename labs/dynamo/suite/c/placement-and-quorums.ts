@@ -55,7 +55,7 @@ const overlap = defineTest<Cluster>({
     'Nothing fails in this test. A write is confirmed once two of three replicas have it, and a read ' +
     'queries two of the three. So the next read must return that write, whichever server the client asks ' +
     '(§4.5).',
-  points: 3,
+  points: 2,
   servers: 6,
   settings: THREE_COPIES,
   network: () => uniformDelay(0, 20),

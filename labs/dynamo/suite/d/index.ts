@@ -1,7 +1,14 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { crashWorlds, lifeWorlds, mergeWorlds, questionWorlds, storms } from '../worlds/tests.ts';
+import {
+  crashWorlds,
+  lifeWorlds,
+  mergeWorlds,
+  questionWorlds,
+  quietWorlds,
+  storms,
+} from '../worlds/tests.ts';
 import { anyServer } from './any-server.ts';
 import { assignments } from './assignments.ts';
 import { counter, counterSize } from './counter.ts';
@@ -24,6 +31,7 @@ export const partD = definePart<Cluster>({
     lifeWorlds.D,
     mergeWorlds.D,
     scaleWorlds.D,
+    quietWorlds.D,
     questionWorlds.counter,
   ],
 });

@@ -23,10 +23,9 @@ import {
   REPAIR_VALUE_BYTES,
   RETRIES_PER_SECOND,
   SERVER_BYTES,
-  USUAL_SERVERS,
 } from '../shared/limits.ts';
 import type { Stage, Sides } from './stage.ts';
-import { below } from '../shared/steps.ts';
+import { below, forCluster } from '../shared/steps.ts';
 import type { Workload } from './workload.ts';
 
 /* The handout's cost limits for clusters and stores of any size. */
@@ -37,11 +36,6 @@ const SEARCHED_VALUES = 8;
 const REST_MS = 2000;
 /** How long the costs during an outage are measured, in ms. */
 const OUTAGE_REST_MS = 4000;
-
-/** Scales a limit on metadata to the size of the cluster. */
-export function forCluster({ world }: Cluster, bytes: number): number {
-  return Math.round(bytes * Math.max(1, world.servers.length / USUAL_SERVERS));
-}
 
 function pairsOf({ world: { servers } }: Cluster): number {
   return (servers.length * (servers.length - 1)) / 2;

@@ -191,6 +191,11 @@ export class Stage {
     return this.cluster.world.uncut(() => this.pass(SETTLE_MS + this.extraMs, servers));
   }
 
+  /** Like {@link converge}, but without the step's traffic, and the disks must show the result. */
+  quiet(without: readonly NodeId[] = []): Promise<void> {
+    return this.cluster.converge({ without, withinMs: SETTLE_MS + this.extraMs });
+  }
+
   /**
    * Waits long enough for all servers to learn of the removals so far and delete their tombstones.
    * @param isClean returns true if the disks show that the cleanup is already done. That ends the wait early.

@@ -1,7 +1,7 @@
 import { disk } from '@lockstep/test-harness/faults';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
-import { EMPTY_BYTES, FORGET_MS, SETTLE_MS } from './limits.ts';
+import { EMPTY_BYTES, FORGET_MS, SETTLE_MS, USUAL_SERVERS } from './limits.ts';
 
 /** Returns the numbers from 0 to `n - 1`. */
 export function below(n: number): number[] {
@@ -11,6 +11,11 @@ export function below(n: number): number[] {
 /** Returns `keys` key names. */
 export function keyNames(keys: number): string[] {
   return below(keys).map((i) => `k${i}`);
+}
+
+/** Scales a limit on metadata to the size of the cluster. */
+export function forCluster({ world }: Cluster, bytes: number): number {
+  return Math.round(bytes * Math.max(1, world.servers.length / USUAL_SERVERS));
 }
 
 /** The key of tests that need only one. */

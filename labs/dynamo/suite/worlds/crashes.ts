@@ -71,7 +71,8 @@ export async function playCrashes(cluster: Cluster, rounds: Rounds, { does, forg
     if (forgets && i === 0) await forget(cluster, [...firstLooks.keys()]);
   }
   const keys = [...firstLooks.keys()];
-  await (does.includes('update') ? cluster.settleData(keys) : cluster.settle(keys));
+  await cluster.quietInStages();
+  await (does.includes('update') ? cluster.lookAtData(keys) : cluster.look(keys));
 }
 
 /** Draws an update. The number in the key decides its data type. */

@@ -4,6 +4,7 @@ import { drawEach, type Drawn } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { DynamoSettings, Look } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
+import { SETTLE_MS } from '../shared/limits.ts';
 import { below, cutApart, keyNames } from '../shared/steps.ts';
 
 /*
@@ -133,8 +134,9 @@ export class Keys {
       busy,
     );
     // Waiting requests get one deadline, and their writes get another to converge.
-    await cluster.settle([]);
-    await cluster.settle([]);
+    await cluster.repair();
+    await cluster.world.uncut(() => cluster.sleep(SETTLE_MS));
+    await cluster.quiet();
     if (!this.#members.includes(leaver)) cluster.retire(leaver);
     await this.#look();
   }

@@ -69,7 +69,8 @@ async function withoutSome(
     const some = keys.filter((_, i) => i % turns === turn);
     await Promise.all(some.map((key, i) => work(present[i % present.length] ?? '', key)));
   }
-  await cluster.settle(keys.slice(0, 20));
+  await cluster.quietInStages();
+  await cluster.look(keys.slice(0, 20));
 }
 
 /** The number of clients that replace or remove each other's versions of one key. The last one removes it. */

@@ -163,7 +163,7 @@ export async function play(cluster: Cluster, plan: Plan, storm: Storm): Promise<
     await Promise.all([over, ...work]);
     await cluster.repair();
     if (end === 'removed') await removeAll(cluster, names);
-    await cluster.settle([]);
+    await (i === plan.rounds.length - 1 ? cluster.quietInStages() : cluster.quiet());
     // If every server holds every key, each one must be able to answer reads while it's isolated.
     if (settings.copies === undefined) cluster.split(...cluster.servers.map((server) => [server]));
     await cluster.look(names);

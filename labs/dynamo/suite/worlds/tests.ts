@@ -11,6 +11,7 @@ import { drawLives, Keys, type Lives } from './lives.ts';
 import * as many from './many-keys.ts';
 import { drawMerges, OVERLAP, playMerges, type Merges } from './merges.ts';
 import * as questions from './questions.ts';
+import { drawQuietRounds, QuietRounds, type Round, type Scope } from './quiet.ts';
 import { CONFLICT, drawPlan, networkOf, play, SERVERS } from './storm.ts';
 import type { Plan, Storm } from './storm.ts';
 import * as transitions from './transitions.ts';
@@ -91,7 +92,7 @@ const C = stormTest({
 const D = stormTest({
   id: 'dynamo/D/storm',
   title: 'Data types under random faults',
-  points: 5,
+  points: 4,
   clients: 3,
   steps: 10,
   keys: 1,
@@ -230,6 +231,43 @@ export const lifeWorlds = {
   B: lifeTest('B', 0.25, [{}]),
   C: lifeTest('C', 0.5, WITH_SPARES),
   D: lifeTest('D', 0.25, [...WITH_SPARES, {}, {}]),
+};
+
+interface QuietPlan {
+  readonly options: DynamoSettings;
+  readonly rounds: readonly Round[];
+}
+
+function quietTest(part: string, scope: Scope, options: readonly DynamoSettings[] = [{}]): Test<Cluster> {
+  return defineGeneralTest<Cluster, QuietPlan>({
+    id: `dynamo/${part}/quiet-worlds`,
+    title: 'Recovery without requests',
+    about:
+      'Clients change some keys around one event, such as a partition, a lost reply or a restart. Then they send ' +
+      'nothing more. The servers must pass the change on by themselves, and delete whatever they no longer need ' +
+      '(§4.6, §4.7). If this test fails, look for work that only a request or a boot starts, or a retry that stops.',
+    points: 1,
+    servers: part === 'C' ? 7 : 3,
+    timeLimitMs: 2 * TIME_LIMIT_MS,
+    plan: (draw) => ({ options: draw.pick(options), rounds: drawQuietRounds(draw, scope) }),
+    world: (plan) => ({ settings: { ...plan.options } }),
+    run: (cluster, { rounds }) => new QuietRounds(cluster, scope).play(rounds),
+  });
+}
+
+const FAULTS = ['write during a send', 'interrupted spread', 'sender restarts', 'receivers crash'] as const;
+const WITH_ALL_KEYS = [...FAULTS, 'power failure', 'sender stays down'] as const;
+
+/** The tests in which the servers must finish their work without a request, by part. */
+export const quietWorlds = {
+  A: quietTest('A', { events: WITH_ALL_KEYS, manyKeys: 130 }),
+  B: quietTest('B', { events: [...WITH_ALL_KEYS, 'late restart'], manyKeys: 30, deletesTombstones: true }),
+  C: quietTest(
+    'C',
+    { events: [...FAULTS, 'member leaves', 'absent member leaves'], manyKeys: 30, deletesTombstones: true },
+    WITH_SPARES.filter(({ copies }) => copies > 1),
+  ),
+  D: quietTest('D', { events: WITH_ALL_KEYS, manyKeys: 30, usesData: true }),
 };
 
 /** See `Lab.searched`. */

@@ -206,7 +206,8 @@ async function moveKeys(cluster: Cluster, store: Store, round: Round): Promise<v
   await world.uncut(async () => {
     await cluster.repair();
     if (!isConfirmed) await announce();
-    await world.sleep(SETTLE_MS + (round.fault === 'late' || round.fault === 'again' ? round.lateMs : 0));
+    const lateMs = round.fault === 'late' || round.fault === 'again' ? round.lateMs : 0;
+    await cluster.converge({ withinMs: SETTLE_MS + lateMs });
   });
 }
 

@@ -36,7 +36,7 @@ export async function playRepairs(cluster: Cluster, plan: Plan): Promise<void> {
     await reunite(stage, workload, [writer, returning]);
     if (cluster.servers.length > ALL_RETURN) continue;
     await stage.repair();
-    await stage.converge([]);
+    await stage.quiet();
     await workload.look(stage, cluster.servers);
   }
 }
@@ -48,7 +48,7 @@ async function reunite(stage: Stage, workload: KeyWorkload, servers: readonly No
     for (const server of servers) cluster.restart(server);
     await cluster.ready(servers);
     stage.partition([servers]);
-    await stage.converge([]);
+    await stage.quiet(cluster.servers.filter((server) => !servers.includes(server)));
   });
   stage.partition([]);
   await workload.look(stage, servers);
@@ -73,7 +73,7 @@ export async function playHandoffs(cluster: Cluster, plan: Plan): Promise<void> 
     await workload.fill(stage, present);
     if (step.losesPower) await stage.reboot(present);
     await stage.repair();
-    await stage.converge([]);
+    await stage.quiet();
     await inspect();
     await membership.shrink(stage, workload);
     await inspect();

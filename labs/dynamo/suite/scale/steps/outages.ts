@@ -48,7 +48,7 @@ export async function play(cluster: Cluster, plan: Plan, workload: Workload): Pr
     await stall(stage, workload);
     await restartOften(stage, workload);
     await workThroughFaults(stage, workload, membership);
-    await stage.converge();
+    await (stage === stages.at(-1) ? stage.quiet() : stage.converge());
     await membership.shrink(stage, workload);
     // If every server holds every key, each one must be able to answer reads while it's isolated.
     if (stage.isLocal) cluster.network.partition();

@@ -26,7 +26,7 @@ export async function playQuorums(cluster: Cluster, plan: Plan): Promise<void> {
     stage.start();
     await workload.begin(stage);
     await (i === 0 ? lackOneServer(stage, workload) : standIn(stage, workload, membership));
-    await stage.converge();
+    await (i === 0 ? stage.converge() : stage.quiet());
     // Every read asks a quorum, so a few readers are enough. The first reader was down, and the second was a
     // stand-in.
     const readers = [

@@ -65,8 +65,8 @@ async function growDuringFault(stage: Stage, workload: KeyWorkload, membership: 
   membership.admit();
   await stage.repair();
   // The servers get one period to learn of the change, and another to move the keys.
-  await stage.converge();
   if (step.change === 'join') await stage.converge();
+  await stage.quiet();
 }
 
 async function inspect(stage: Stage, workload: KeyWorkload): Promise<void> {

@@ -86,6 +86,15 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   'availability/no answer':
     '{node} 没有在 {limit} ms 内响应 {what}。当时它连得上的服务器（包括自己）已达到法定人数。',
   lacks: 'dynamo.ts 的工厂函数返回的对象没有 {method}() 方法',
+  'undone replica': '{node} 的磁盘上仍然没有 {value}，这是客户端在 {writer} 上写入 {key} 的值',
+  'undone copies':
+    '{key} 的值 {value} 只在 {holders、} 的磁盘上，但它应保存在成员 {members、} 中的 {copies} 台上',
+  'undone move': '{lack}。{node} 在第 {change} 次变更中得到了这份成员名单，每台服务器都必须得知这次变更',
+  'undone handoff':
+    '{key} 的值 {value}（在 {writer} 上写入）仍在 {holders、} 的磁盘上。它只应保存在其中 {copies} 台上，可见有代存副本没有删除',
+  'undone replacement':
+    '{key} 的值 {value} 仍在 {holders、} 的磁盘上，但客户端已经在 {replacer} 上取代或删除了它',
+  'undone cleanup': '{node} 的磁盘上仍有 {bytes} 字节。客户端已经删除了所有键，墓碑应已清除，上限是 {limit}',
   after: '{operation}，此前读到 {seen}',
   confirmed: '{operation}：已确认',
   nothing: '无',
