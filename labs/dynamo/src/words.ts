@@ -135,8 +135,10 @@ const ENGLISH = {
     'the value {value} of {key}, written on {writer}, is still on disk on {holders, }. It belongs on only {copies} ',
     "of them, so a hint hasn't been deleted",
   ],
-  'undone replacement':
-    'the value {value} of {key} is still on disk on {holders, }, although a client replaced or removed it on {replacer}',
+  'undone replacement': [
+    'the value {value} of {key} is still on disk on {holders, }, although a client replaced or removed it ',
+    'on {replacer}',
+  ],
   'undone cleanup': [
     "{node}'s disk still holds {bytes} bytes. Clients have removed every key, so the tombstones should be gone, ",
     'and the limit is {limit}',
