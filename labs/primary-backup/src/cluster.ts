@@ -1,20 +1,41 @@
 import type { NodeId } from '@lockstep/api';
+import { labrpc } from '@lockstep/test-harness/faults';
+import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { BaseCluster, crashAtWork, invokeWhenBooted } from '@lockstep/test-harness/services';
-import type { Milestone, Scenario } from '@lockstep/test-harness/services';
-import { Interrupted, type ScriptWorld, type Violation } from '@lockstep/test-harness/suite';
+import type { Milestone, QuietOptions, Scenario } from '@lockstep/test-harness/services';
+import { Interrupted, type ScriptWorld, type Undone, type Violation } from '@lockstep/test-harness/suite';
 import type { Driver } from './driver.ts';
 import { DiskClient } from './disk-client.ts';
 import { GaugeClient } from './gauge-client.ts';
 import { KvClients } from './kv-clients.ts';
-import { BACK_OFF_MS, FAILOVER_MS, REPLICA_SCOPE, SETTLED_MS } from './numbers.ts';
+import {
+  BACK_OFF_MS,
+  FAILOVER_MS,
+  LOSS_MS,
+  PER_SERVER_MS,
+  REDUNDANT_MS,
+  REPLICA_SCOPE,
+  SETTLED_MS,
+  SLOW_COPY_MS,
+} from './numbers.ts';
+import { firstBackup } from './settings.ts';
 import type { Storage } from './storage.ts';
 import { describeSuccessors } from './successors.ts';
 import type { Switch } from './switch.ts';
+import { undoneWork, type Period } from './undone.ts';
 import { awaitedByClients } from './unfinished.ts';
 import { broken } from './words.ts';
 
 /** What a server can be cut off from. */
 export type Lifeline = 'peers' | 'clients' | 'storage';
+
+/** The options of {@link Cluster.quiet}. */
+export interface Quiet extends QuietOptions {
+  /** Pass false before part D. A primary without a backup then needn't make one. */
+  readonly needsBackup?: boolean;
+  /** The links between the servers, which must lose nothing. By default they're fast. */
+  readonly links?: NetworkModel;
+}
 
 /** Lets a test's script drive the servers and clients. It doesn't check safety. */
 export class Cluster extends BaseCluster<Driver> {
@@ -33,6 +54,8 @@ export class Cluster extends BaseCluster<Driver> {
   #mayBeAlone = false;
   /** True once a server has crashed that may have had the only copy of the guest. */
   #mayBeLost = false;
+  /** The latest quiet period. */
+  #period: Period & Pick<Quiet, 'links'> = { sinceMs: 0, withinMs: 0, needsBackup: true };
 
   constructor(world: ScriptWorld<Driver>) {
     super(world);
@@ -41,6 +64,8 @@ export class Cluster extends BaseCluster<Driver> {
     this.kv = new KvClients(world, this.network, () => awaitedByClients(this));
     this.disk = new DiskClient(this);
     this.gauge = new GaugeClient(this.network);
+    const backup = firstBackup(world);
+    if (backup !== undefined) this.storage.beginsWithBackup(backup);
   }
 
   /** The winner of the newest epoch. */
@@ -51,6 +76,13 @@ export class Cluster extends BaseCluster<Driver> {
   /** Returns the instruction count of a server's machine, or -1 while the server is down. */
   countOf(server: NodeId): number {
     return this.world.driver(server)?.machine.count ?? -1;
+  }
+
+  /** The other servers whose machines are at the live machine's count. */
+  get followers(): NodeId[] {
+    const { live } = this;
+    const count = this.countOf(live);
+    return this.world.servers.filter((server) => server !== live && this.countOf(server) === count);
   }
 
   /** Returns how many packets the guest has sent, according to a server's machine. */
@@ -197,6 +229,74 @@ export class Cluster extends BaseCluster<Driver> {
       this.network.mend(server);
       this.storage.mend(server);
     }
+  }
+
+  /**
+   * Ends all faults, and silences the clients until the servers have done what they owe; see `undoneWork`. A server
+   * that stays away is cut off from its devices too. If a spare has to become the backup, it is one afterward.
+   */
+  override quiet(options: Quiet = {}): Promise<void> {
+    const { without = [], withinMs = this.recoveryMs, needsBackup = true } = options;
+    const { world, network, storage } = this;
+    this.#period = { ...options, sinceMs: world.now, withinMs, needsBackup };
+    network.repair();
+    storage.repair();
+    for (const server of world.servers) {
+      const machine = world.driver(server)?.machine;
+      if (machine !== undefined) machine.slowness = 1;
+    }
+    // This heals all cuts at once, so the devices must be cut after it.
+    const period = super.quiet(options);
+    for (const server of without) if (world.isUp(server)) this.isolate(server, 'clients', 'storage');
+    return network.silenceClients(needsBackup ? period.then(() => this.#confirmBackup(without)) : period);
+  }
+
+  override quietInStages(options: Omit<Quiet, 'without'> = {}): Promise<void> {
+    return super.quietInStages(options);
+  }
+
+  /**
+   * A machine with the right count may be an abandoned copy or a former primary, and a fresh copy isn't the backup
+   * yet. So the quiet goes on for as long as the handout allows for making a backup.
+   */
+  async #confirmBackup(without: readonly NodeId[]): Promise<void> {
+    const { world, storage } = this;
+    const present = world.servers.filter((server) => !without.includes(server));
+    const isServed = (): boolean => storage.isHeld && present.includes(this.live);
+    if (!isServed() || storage.backups.length > 0 || present.length < 2) return;
+    await world.uncut(async () => {
+      await world.sleep(FAILOVER_MS + this.#searchMs);
+      await world.quiet({ without, withinMs: this.#period.withinMs, undone: () => this.undone(present) });
+    });
+    if (isServed()) storage.hasBackup(this.followers.filter((server) => present.includes(server)));
+  }
+
+  /** There is no majority. The service can do without its spares and one of the pair, or without a crashed server. */
+  override drawMinority(among: readonly NodeId[] = this.peers): NodeId[] {
+    const { world, storage, live } = this;
+    const down = among.filter((server) => !world.isUp(server));
+    if (down.length > 0 || !storage.isHeld) return down;
+    if (storage.backups.length > 0 && among.includes(live) && this.draw.chance(0.5)) return [live];
+    const others = among.filter((server) => server !== live);
+    return others.length === 0 ? [] : this.draw.sample(others, this.draw.integer(1, others.length));
+  }
+
+  protected override undone(present: readonly NodeId[]): Undone | undefined {
+    return undoneWork(this, present, this.#period);
+  }
+
+  /** The limits add up: for lost messages, a back-off, a failover, and a copy over a slow link. */
+  protected override get recoveryMs(): number {
+    return LOSS_MS + BACK_OFF_MS + FAILOVER_MS + this.#searchMs + SLOW_COPY_MS;
+  }
+
+  /** How long a lone primary may take to make a backup, in ms. */
+  get #searchMs(): number {
+    return REDUNDANT_MS + PER_SERVER_MS * Math.max(0, this.world.servers.length - 2);
+  }
+
+  protected override quietNetwork(): NetworkModel {
+    return this.#period.links ?? labrpc();
   }
 
   /** Fails if any server has won an epoch after `since`. */

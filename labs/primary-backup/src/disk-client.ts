@@ -49,8 +49,10 @@ export class DiskClient {
       if (bytes.length === REPLY_BYTES && reply.getUint32(4, true) === number)
         mismatches = reply.getUint32(8, true);
     });
-    const began = world.now;
+    let began = world.now;
     for (let sent = -Infinity; mismatches === undefined; await world.sleep(this.lookMs)) {
+      if (this.#network.isQuiet) began += await this.#network.endOfQuiet();
+      if (mismatches !== undefined) break;
       if (world.now - began > this.patienceMs) {
         const destination = awaitedByClients(this.#cluster);
         const silence = broken('disk requests/no answer', { destination }, stalledSince(began));

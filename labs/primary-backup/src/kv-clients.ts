@@ -140,9 +140,14 @@ export class KvClients {
   }
 
   async #repeat(packet: Uint8Array, client: number, number: number): Promise<KvReply> {
-    const began = this.#world.now;
+    let began = this.#world.now;
     let owedSinceMs = began;
     for (;;) {
+      if (this.#network.isQuiet) {
+        const quietMs = await this.#network.endOfQuiet();
+        began += quietMs;
+        owedSinceMs += quietMs;
+      }
       this.#network.fromClient(packet, this.#world.draw.integer(50, 300) / 1000);
       const reply = await this.#replyWithin(`${client}.${number}`, REPEAT_MS);
       const waitedMs = this.#world.now - began;

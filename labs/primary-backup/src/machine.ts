@@ -4,7 +4,7 @@ import { createMachine, guestImage } from '@lockstep/guest-machine';
 import type { Machine, Exit as CoreExit } from '@lockstep/guest-machine';
 import type { Sentence } from '@lockstep/sentences';
 import { hostWork, WORK_STEPS } from '@lockstep/test-harness/services';
-import { asWork, type BootContext } from '@lockstep/test-harness/suite';
+import { asWork, wallClockMs, type BootContext } from '@lockstep/test-harness/suite';
 import { CHECKPOINT, INSTRUCTIONS_PER_MS, SLICE, START_US } from './numbers.ts';
 import { shortHex } from './hex.ts';
 import type { Seen, StateSeen } from './seen.ts';
@@ -34,6 +34,8 @@ export class MachineBoundary {
   readonly restored = { times: 0, bytes: 0 };
   /** The delays of all timers that the guest has had on this machine, in ms. */
   readonly timersMs = new Set<number>();
+  /** When this machine got the guest's latest timer, in ms of the run. */
+  timerSinceMs = 0;
   #finish: Finish | undefined;
   #isStopWanted = false;
   #outputs = 0;
@@ -259,7 +261,9 @@ export class MachineBoundary {
 
   #noteTimer(): void {
     const { timer } = this.#core;
-    if (timer !== undefined) this.timersMs.add(timer.delayUs / 1000);
+    if (timer === undefined) return;
+    this.timersMs.add(timer.delayUs / 1000);
+    this.timerSinceMs = wallClockMs(this.#host.clock);
   }
 
   #showDisk(): void {

@@ -42,3 +42,12 @@ export const SETTLED_MS = 1_500;
 
 /** Once a device is reachable again, a server may take this many ms longer than a failover to notice. */
 export const BACK_OFF_MS = 3_000;
+
+/** How much longer the service may stall under a heavy load after it has lost messages, in ms. */
+export const LOSS_MS = 5_000;
+
+/** How much longer a copy may take on a slow channel, in ms. */
+export const SLOW_COPY_MS = 2_000;
+
+/** Each server beyond the first two adds this many ms to the time for finding a spare. */
+export const PER_SERVER_MS = 1_000;

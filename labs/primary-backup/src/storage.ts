@@ -24,6 +24,9 @@ export type Cut = 'calls' | 'answers';
 /** The range from which a disk request's duration is drawn, in ms. */
 export type DiskTimes = readonly [loMs: number, hiMs: number];
 
+/** The duration of a request on a fast disk. */
+export const QUICK_DISK_MS: DiskTimes = [0.2, 2];
+
 /**
  * The storage that all servers share: the virtual disk, and an atomic test-and-set flag for each epoch. Requests take
  * a random time and are executed when they complete. When a server wins an epoch, all other servers' pending requests
@@ -58,6 +61,8 @@ export class Storage implements Device {
   readonly #winners: Holder[];
   /** When each of these epochs was won, in ms. */
   readonly #wonMs = [0];
+  /** One of these boots is the backup in the newest epoch. It's empty if the script doesn't know of a backup. */
+  #candidates: readonly Holder[] = [];
 
   /** @param first the server whose first boot holds epoch 1. */
   constructor(first: NodeId, sectors: number, times: DiskTimes) {
@@ -88,7 +93,20 @@ export class Storage implements Device {
 
   /** True if the boot that won the newest epoch is still running. */
   get isHeld(): boolean {
-    const { node, boot } = this.#holder;
+    return this.#isRunning(this.#holder);
+  }
+
+  /** The servers of which one was known to be the backup in the newest epoch. They may have failed since. */
+  get candidates(): readonly NodeId[] {
+    return this.#candidates.map(({ node }) => node);
+  }
+
+  /** The servers of which one can take over now. It's empty if any of the {@link candidates} has crashed. */
+  get backups(): readonly NodeId[] {
+    return this.#candidates.every((one) => this.#isRunning(one)) ? this.candidates : [];
+  }
+
+  #isRunning({ node, boot }: Holder): boolean {
     return this.#world?.isUp(node) === true && this.#world.bootOf(node) === boot;
   }
 
@@ -108,9 +126,15 @@ export class Storage implements Device {
     return repeatedMs !== undefined && repeatedMs > sinceMs;
   }
 
+  /** Records the backup of epoch 1. */
+  beginsWithBackup(node: NodeId): void {
+    this.#candidates = [{ node, boot: 1 }];
+  }
+
   /** Reports to the judges that the live server has one of these servers as its backup. */
   hasBackup(backups: readonly NodeId[]): void {
     const { node: server, boot } = this.#holder;
+    this.#candidates = backups.map((node) => ({ node, boot: this.#world?.bootOf(node) ?? 0 }));
     this.#world?.observe({ kind: 'has-backup', server, boot, backups });
   }
 
@@ -123,6 +147,14 @@ export class Storage implements Device {
   mend(server: NodeId): void {
     this.#cut.delete(server);
     this.#world?.note(say('connected', { server }));
+  }
+
+  /** Makes the storage fast and reliable. */
+  repair(): void {
+    this.times = QUICK_DISK_MS;
+    this.claimMs = 0;
+    this.failsEvery = undefined;
+    this.losesCall = undefined;
   }
 
   #claim(epoch: number, context: DeviceContext): unknown {
@@ -162,6 +194,7 @@ export class Storage implements Device {
     this.#world?.show(this.#holder.node, 'storage/test-and-set', say('lost to', { winner: by.node }));
     this.#epoch++;
     this.#claimingSinceMs.clear();
+    this.#candidates = [];
     this.#holder = by;
     this.#winners.push(by);
     this.#wonMs.push(this.#world?.atMs ?? 0);

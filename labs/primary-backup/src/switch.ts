@@ -46,6 +46,8 @@ export class Switch implements Device {
   rejectedPacket: number | undefined;
   readonly refusals = new Refusals('the switch cannot be reached');
   readonly #sent = new Set<number>();
+  /** The current quiet period, if there is one. */
+  #quiet: Promise<unknown> | undefined;
   #world: DeviceWorld | undefined;
   #address: NodeId;
   /** The epoch of the latest announcement. */
@@ -107,6 +109,39 @@ export class Switch implements Device {
   mend(server: NodeId): void {
     this.#cut.delete(server);
     this.#world?.note(say('connected', { server }));
+    // A `receive` from the time of the cut must not have to wait for a further packet.
+    const line = this.#lines.get(server);
+    if (line?.waiting !== undefined && line.packets.length > 0)
+      this.#world?.after(0, () => this.#serve(server, line));
+  }
+
+  /** Makes the switch fast and reliable. */
+  repair(): void {
+    this.confirmMs = 0;
+    this.rejectsCall = undefined;
+    this.rejectedPacket = undefined;
+  }
+
+  /** Silences the clients until `period` has ended. */
+  async silenceClients(period: Promise<void>): Promise<void> {
+    this.#quiet = period;
+    try {
+      await period;
+    } finally {
+      this.#quiet = undefined;
+    }
+  }
+
+  /** True during a quiet period. The switch then drops the clients' packets. */
+  get isQuiet(): boolean {
+    return this.#quiet !== undefined;
+  }
+
+  /** Waits until the clients may send again. Returns how many ms that took, which a client's deadline must exclude. */
+  async endOfQuiet(): Promise<number> {
+    const sinceMs = this.#world?.atMs ?? 0;
+    while (this.#quiet !== undefined) await this.#quiet;
+    return (this.#world?.atMs ?? 0) - sinceMs;
   }
 
   /** Registers `receiver` for a client's packets. It's called in an event of the switch. */
@@ -116,6 +151,7 @@ export class Switch implements Device {
 
   /** Sends a client's packet to the service, with a delay of `delayMs`. */
   fromClient(packet: Uint8Array, delayMs: number): void {
+    if (this.isQuiet) return;
     const copy = packet.slice();
     this.#world?.after(delayMs, () => this.#deliver(copy));
   }
@@ -153,8 +189,14 @@ export class Switch implements Device {
   #receive(context: DeviceContext): void {
     const line = this.#line(context.from, context.boot);
     line.waiting = context.defer();
-    const first = this.#cut.get(context.from) === 'all' ? undefined : line.packets.shift();
-    if (first !== undefined) this.#hand(context.from, line, first);
+    this.#serve(context.from, line);
+  }
+
+  /** Answers a pending `receive` with the oldest packet in the queue, if there is one. */
+  #serve(server: NodeId, line: Line): void {
+    if (line.waiting === undefined || this.#cut.get(server) === 'all') return;
+    const first = line.packets.shift();
+    if (first !== undefined) this.#hand(server, line, first);
   }
 
   #send({ number, packet }: { number: number; packet: Uint8Array }, context: DeviceContext): void {

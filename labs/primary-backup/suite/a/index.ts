@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../scale/quiet.ts';
 import { questionWorlds } from '../worlds/tests.ts';
 import { busyDisk, busyGuest, idle, timer } from './one-server.ts';
 import { disk, inputs, interrupts, lateInterrupt, logSent, replay } from './replay.ts';
@@ -23,5 +24,6 @@ export const partA = definePart<Cluster>({
     lostCall,
     lateInterrupt,
     questionWorlds.replay,
+    quietWorlds.A,
   ],
 });

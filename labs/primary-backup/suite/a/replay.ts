@@ -81,7 +81,7 @@ export const disk = defineTest<Cluster>({
     'The guest program in this test writes to its disk and reads from it. Disk requests complete at ' +
     'unpredictable times, and the completions carry data. The backup must take these completions from ' +
     'the log, without accessing the storage itself (§2.1, §4.1).',
-  points: 3,
+  points: 2,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'disk' },

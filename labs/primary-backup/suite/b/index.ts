@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../scale/quiet.ts';
 import { questionWorlds } from '../worlds/tests.ts';
 import { burst } from './burst.ts';
 import { busyAfterOutput } from './busy-after-output.ts';
@@ -38,5 +39,6 @@ export const partB = definePart<Cluster>({
     questionWorlds.lag,
     questionWorlds.output,
     questionWorlds.takeover,
+    quietWorlds.B,
   ],
 });

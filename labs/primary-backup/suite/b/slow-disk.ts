@@ -12,7 +12,7 @@ export const slowDisk = defineTest<Cluster>({
     'Every request to the shared disk takes a few hundred milliseconds. Some fail, and the guest retries ' +
     'them. Meanwhile the guest must keep running and receiving packets (§3.4). The backup must replay ' +
     'the same completions, and a slow disk must not trigger a failover.',
-  points: 2,
+  points: 1,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'disk' },

@@ -14,7 +14,7 @@ export const disk = defineTest<Cluster>({
     'The primary crashes while the disk guest has requests in flight. The new primary must reissue them ' +
     'so that the guest can continue. No request from the old primary may reach the disk after that ' +
     '(§3.4, §4.1).',
-  points: 3.5,
+  points: 2.5,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'disk' },

@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../scale/quiet.ts';
 import { failoverAtScale } from '../scale/tests.ts';
 import { questionWorlds } from '../worlds/tests.ts';
 import { clock, timer } from './clock-and-timer.ts';
@@ -41,5 +42,6 @@ export const partC = definePart<Cluster>({
     nothingInFlight,
     lostClaim,
     questionWorlds.survivor,
+    quietWorlds.C,
   ],
 });

@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../scale/quiet.ts';
 import { copyWorlds, diskAtScale, redundancyAtScale, spareWorlds, transitions } from '../scale/tests.ts';
 import { clockWorlds, worlds } from '../worlds/tests.ts';
 import { inherited, newLag, sentWhileCopied, serving, stalledCopy, wholeState } from './copying.ts';
@@ -51,5 +52,6 @@ export const partD = definePart<Cluster>({
     copyWorlds,
     spareWorlds,
     clockWorlds,
+    quietWorlds.D,
   ],
 });

@@ -13,7 +13,7 @@ export const oldLog = defineTest<Cluster>({
     "A primary's last messages are delayed for a long time. By the time they arrive, two epochs have " +
     'passed. The receiver has since become the backup of a different primary, with a new copy of the ' +
     'machine. It must ignore the old messages.',
-  points: 2,
+  points: 1,
   servers: 3,
   network: () => labrpc(),
   settings: { guest: 'kv' },

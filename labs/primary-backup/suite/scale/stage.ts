@@ -7,6 +7,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import type { MachineBoundary } from '../../src/machine.ts';
 import { INSTRUCTIONS_PER_MS } from '../../src/numbers.ts';
 import { firstBackup } from '../../src/settings.ts';
+import { QUICK_DISK_MS } from '../../src/storage.ts';
 import { unfinishedWork } from '../../src/unfinished.ts';
 import { broken, say } from '../../src/words.ts';
 import { FAILOVER_MS, GONE_MS } from '../shared/limits.ts';
@@ -28,9 +29,6 @@ const REPEAT_MS = 500;
 
 /** The packets per ms in a flood. */
 const FLOOD_BATCH = 10;
-
-/** The duration of a request on a fast disk, in ms. */
-const QUICK_MS = [0.2, 2] as const;
 
 /**
  * The context that all steps share. It sends requests to the live server, and waits for the service. A wait has no
@@ -174,7 +172,7 @@ export class Stage {
   }
 
   /** Waits until the guest's short-lived keys have expired. Returns false if its timer keeps it busy. */
-  async quiet(): Promise<boolean> {
+  async untilKeysExpired(): Promise<boolean> {
     const isQuiet = await this.within(GONE_MS, () => (this.machine?.timerMs ?? 0) > LIFETIME_MS / 4);
     await this.drain();
     return isQuiet && (this.machine?.timerMs ?? 0) > LIFETIME_MS / 4;
@@ -252,7 +250,7 @@ export class Stage {
     this.slow(world.servers, 1);
     network.confirmMs = 0;
     storage.claimMs = 0;
-    storage.times = QUICK_MS;
+    storage.times = QUICK_DISK_MS;
     storage.failsEvery = undefined;
   }
 

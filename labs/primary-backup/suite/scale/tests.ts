@@ -16,7 +16,8 @@ import {
 import type { Plan } from './plan.ts';
 import { Stage } from './stage.ts';
 import { ServiceLost } from './steps/backups.ts';
-import { playWithoutSpares, playWithSpares } from './steps/index.ts';
+import { finishQuietly, playWithoutSpares, playWithSpares } from './steps/index.ts';
+import { restartOthers } from './steps/transitions.ts';
 import { drawCrashingCopies, drawTroubledCopies, runTroubledCopy } from './steps/troubled-copies.ts';
 import type { TroubledCopy } from './steps/troubled-copies.ts';
 
@@ -138,6 +139,10 @@ export const copyWorlds = defineGeneralTest<Cluster, { readonly episodes: readon
     });
     await stage.serves();
     for (const copy of episodes) await runTroubledCopy(stage, copy);
+    // After a reboot, every other server is a spare, even if it was left with an abandoned copy.
+    stage.forgetBackup();
+    await restartOthers(stage);
+    await finishQuietly(stage, () => cluster.quietInStages());
     await cluster.settle();
   },
 });

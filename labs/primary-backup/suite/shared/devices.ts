@@ -1,5 +1,5 @@
 import type { Device } from '@lockstep/test-harness/suite';
-import { Storage } from '../../src/storage.ts';
+import { QUICK_DISK_MS, Storage } from '../../src/storage.ts';
 import { Switch } from '../../src/switch.ts';
 
 /** Reads the addressee of a key/value guest's packet from its first four bytes. */
@@ -9,5 +9,5 @@ function clientOf(packet: Uint8Array): number {
 
 /** Creates the devices of a test: the clients' switch and the shared storage. */
 export function devices(): Readonly<Record<string, Device>> {
-  return { switch: new Switch('n1', clientOf), storage: new Storage('n1', 128, [0.2, 2]) };
+  return { switch: new Switch('n1', clientOf), storage: new Storage('n1', 128, QUICK_DISK_MS) };
 }

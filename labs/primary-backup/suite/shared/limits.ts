@@ -3,8 +3,17 @@
  * two. Times are virtual.
  */
 
-// The judges and the clients use these too.
-export { BACK_OFF_MS, FAILOVER_MS, IN_DOUBT_MS, REDUNDANT_MS, SETTLED_MS } from '../../src/numbers.ts';
+// The judges, the clients and the quiet periods use these too.
+export {
+  BACK_OFF_MS,
+  FAILOVER_MS,
+  IN_DOUBT_MS,
+  LOSS_MS,
+  PER_SERVER_MS,
+  REDUNDANT_MS,
+  SETTLED_MS,
+  SLOW_COPY_MS,
+} from '../../src/numbers.ts';
 
 /** If nothing fails, a client's packet must lead to the guest's answer or disk request within this many ms. */
 export const PROMPT_MS = 1_000;
@@ -30,17 +39,8 @@ export const SLOW_PASS_MS = 10_000;
 /** After a failover, an expiring key must be gone within this many ms, whatever the clock skew. */
 export const GONE_MS = 9_000;
 
-/** How much longer the service may stall under a heavy load after it has lost messages, in ms. */
-export const LOSS_MS = 5_000;
-
 /** Once a spare has a copy, it must become the backup within this many ms. */
 export const CONFIRMED_MS = 1_000;
-
-/** How much longer a copy may take on a slow channel, in ms. */
-export const SLOW_COPY_MS = 2_000;
-
-/** Each server beyond the first two adds this many ms to the time for finding a spare. */
-export const PER_SERVER_MS = 1_000;
 
 /** How long a client may wait while the machine is copied, in ms. */
 export const MAX_GAP_MS = 250;

@@ -27,9 +27,7 @@ export async function goOnAlone(cluster: Cluster): Promise<void> {
 export async function recover(cluster: Cluster): Promise<void> {
   const { world, storage } = cluster;
   await world.uncut(() => world.sleep(REPAIR_MS));
-  const { live } = cluster;
-  const count = cluster.countOf(live);
-  const backups = world.servers.filter((server) => server !== live && cluster.countOf(server) === count);
+  const backups = cluster.followers;
   if (storage.epoch > 1 && storage.isHeld && backups.length > 0) storage.hasBackup(backups);
 }
 

@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { compose, duplication, labrpc, limitedBandwidth } from '@lockstep/test-harness/faults';
 import type { Cluster } from '../../src/cluster.ts';
+import { QUICK_DISK_MS } from '../../src/storage.ts';
 import { broken } from '../../src/words.ts';
 import { greetBusyGuest, SLOW_MS } from '../shared/busy-disk.ts';
 import { checkAnswerTime, checkIdleTraffic, checkLogBytes, measureRequests } from '../shared/costs.ts';
@@ -25,9 +26,6 @@ const REQUESTS = 20;
 
 /** The idle period in seconds. It is longer than a server may take to suspect a failure. */
 const IDLE_S = 2.5;
-
-/** The duration of a request on a fast disk, in ms. */
-const QUICK_MS = [0.2, 2] as const;
 
 /** Makes a small request that the guest answers immediately. */
 async function ask(cluster: Cluster, clients: Clients, guest: GuestName): Promise<void> {
@@ -187,7 +185,7 @@ async function failOverAtWork(cluster: Cluster, clients: Clients, guest: GuestNa
   const { world, kv, disk, storage } = cluster;
   const patience = [kv.patienceMs, disk.patienceMs] as const;
   [kv.patienceMs, disk.patienceMs] = [FAILOVER_MS, PASS_MS];
-  storage.times = QUICK_MS;
+  storage.times = QUICK_DISK_MS;
   storage.failsEvery = undefined;
   world.network.use(labrpc());
   const working = world.spawn(() => ask(cluster, clients, guest));

@@ -57,10 +57,12 @@ const ASK: Readonly<Record<GuestName, Ask>> = {
 
 /** Asks the gauge to run `work` instructions, and resends the packet until it is answered. */
 export async function untilAnswered(cluster: Cluster, number: number, work: number): Promise<void> {
-  const { gauge, kv, world } = cluster;
-  const began = world.now;
+  const { gauge, kv, network, world } = cluster;
+  let began = world.now;
   const pause = (): number => (world.now - began > 20 ? 5 : 1);
   for (let sent = -Infinity; !gauge.answers.has(number); await world.sleep(pause())) {
+    if (network.isQuiet) began += await network.endOfQuiet();
+    if (gauge.answers.has(number)) return;
     if (world.now - began > kv.patienceMs) {
       const values = { number, waited: kv.patienceMs, destination: awaitedByClients(cluster) };
       const silence = broken('availability/packet', values, stalledSince(began));

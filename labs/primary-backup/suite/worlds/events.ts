@@ -1,3 +1,5 @@
+import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
+import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { strikeEvents } from '@lockstep/test-harness/services';
 import type { Drawn, Strike } from '@lockstep/test-harness/services';
 import type { Cluster } from '../../src/cluster.ts';
@@ -25,14 +27,22 @@ export interface EventsPlan {
   readonly strikes: readonly Strike[];
 }
 
+/** Returns the links between the servers. */
+export function linksOf({ wireMs }: EventsPlan['world']): NetworkModel {
+  return compose(labrpc(), uniformDelay(wireMs, wireMs));
+}
+
 export async function playEvents(cluster: Cluster, { world: drawn, strikes }: EventsPlan): Promise<void> {
   const { world, storage } = cluster;
   const clients = new Clients(cluster, drawn);
-  storage.times = [drawn.diskMs / 2, drawn.diskMs];
+  const useDisk = (): void => void (storage.times = [drawn.diskMs / 2, drawn.diskMs]);
+  useDisk();
   // The faults may hit the last server that has the machine's state, so the service may be lost.
   clients.mayBeLost(true);
   clients.begin();
   await strikeEvents(world, world.servers, strikes);
+  await cluster.quietInStages({ links: linksOf(drawn) });
+  useDisk();
   if (!(await clients.end())) return;
   await recover(cluster);
   clients.begin();

@@ -14,6 +14,7 @@ import { crashAtWork } from '@lockstep/test-harness/services';
 import { OVERLAP } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { FAILOVER_MS, REDUNDANT_MS } from '../shared/limits.ts';
+import { quietWithSurvivors } from '../shared/quiet.ts';
 import { failOver, recover } from '../shared/redundancy.ts';
 import { checkCaughtUp, checkCosts, succeed } from './checks.ts';
 import { Clients } from './clients.ts';
@@ -50,6 +51,11 @@ function linksOf(around: Surroundings, [live = '', other = '']: readonly NodeId[
     ...(lateMs === 0 ? [] : [reordering(0.3, lateMs)]),
     ...(answerMs === 0 ? [] : [slowDirection(other, live, answerMs)]),
   );
+}
+
+function useDisk({ storage }: Cluster, { diskMs, diskFails }: Surroundings): void {
+  storage.times = [diskMs / 2, diskMs];
+  storage.failsEvery = diskFails === 0 ? undefined : diskFails;
 }
 
 /** Tracks whether a server can fail without the service being lost. */
@@ -154,15 +160,13 @@ async function calmDown(pair: Pair, clients: Clients, around: Surroundings): Pro
 }
 
 async function disturb(cluster: Cluster, pair: Pair, clients: Clients, round: Round): Promise<void> {
-  const { world, storage } = cluster;
-  const { diskMs, diskFails } = round.around;
+  const { world } = cluster;
   const begin = (): void => {
     const others = world.servers.filter((server) => server !== cluster.live);
     pair.useLinks(linksOf(round.around, [cluster.live, ...others]));
     clients.begin();
   };
-  storage.times = [diskMs / 2, diskMs];
-  storage.failsEvery = diskFails === 0 ? undefined : diskFails;
+  useDisk(cluster, round.around);
   begin();
   pair.slowOthers(round.slowness);
   await world.sleep(SLOW_MS);
@@ -195,14 +199,12 @@ async function disturb(cluster: Cluster, pair: Pair, clients: Clients, round: Ro
 
 /** Plays the first round, and restarts no server, so it needs nothing from part D. */
 export async function playFirstPair(cluster: Cluster, { world: drawn, rounds }: Plan): Promise<void> {
-  const { world } = cluster;
   const [round] = rounds;
   if (round === undefined) return;
   const clients = new Clients(cluster, drawn);
   const pair = new Pair(cluster, clients);
   await disturb(cluster, pair, clients, round);
-  if (world.servers.every((server) => world.isUp(server))) pair.heal();
-  pair.useLinks(calmLinks(round.around));
+  await quietWithSurvivors(cluster, { links: calmLinks(round.around) });
   if (!(await clients.end())) return;
   await cluster.settle();
   if (pair.isRedundant) checkCaughtUp(cluster);
@@ -215,7 +217,8 @@ export async function playRounds(cluster: Cluster, plan: Plan, isMeasured: boole
   const pair = new Pair(cluster, clients);
   for (const round of rounds) {
     await disturb(cluster, pair, clients, round);
-    pair.heal();
+    await cluster.quietInStages({ links: calmLinks(round.around) });
+    useDisk(cluster, round.around);
     const isServed = await calmDown(pair, clients, round.around);
     // No server has the machine any more, and none may go live with an empty one.
     if (!isServed) return;
@@ -243,7 +246,7 @@ export async function playRounds(cluster: Cluster, plan: Plan, isMeasured: boole
     const latest = world.now + FAILOVER_MS;
     while (storage.epoch === epoch && world.now < latest) await world.sleep(2);
   }
-  pair.heal();
+  await cluster.quietInStages({ links: calmLinks(around) });
   if (isQuiet) clients.begin(drawn.restMs, soundUntilMs);
   await clients.end();
   await cluster.settle();

@@ -1,11 +1,12 @@
 import { underSchedule } from '@lockstep/test-harness/explore';
 import type { ScenarioPlan } from '@lockstep/test-harness/explore';
-import { deviations, labrpc } from '@lockstep/test-harness/faults';
+import { deviations } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { devices } from '../shared/devices.ts';
 import { FAILOVER_MS } from '../shared/limits.ts';
+import { quietWithSurvivors } from '../shared/quiet.ts';
 import { asking, REPAIR_MS } from '../shared/redundancy.ts';
 
 /*
@@ -17,7 +18,7 @@ import { asking, REPAIR_MS } from '../shared/redundancy.ts';
 /** The short delay lets a retry overtake the message. The long delay triggers a failure timeout. */
 const network = (): NetworkModel => deviations([30, 400]);
 
-/** Runs `body` with the plan's faults, and then `after` without faults. */
+/** Runs `body` with the plan's faults, and then a quiet period and `after` without faults. */
 async function explored(
   cluster: Cluster,
   plan: ScenarioPlan,
@@ -27,7 +28,9 @@ async function explored(
   kv.patienceMs = 2 * FAILOVER_MS;
   kv.mayBeLost = mayBeLost;
   await underSchedule(world, plan, () => asking(cluster, body));
-  world.network.use(labrpc());
+  await quietWithSurvivors(cluster);
+  // The servers that stayed down are cut off too, and `after` may restart them.
+  cluster.heal();
   await asking(cluster, after);
   // Leave time for a stray packet to show up.
   await world.sleep(2 * FAILOVER_MS);

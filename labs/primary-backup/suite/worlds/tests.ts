@@ -1,4 +1,4 @@
-import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
+import { labrpc } from '@lockstep/test-harness/faults';
 import { drawEach, drawStrikes } from '@lockstep/test-harness/services';
 import {
   defineGeneralTest,
@@ -9,7 +9,7 @@ import {
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { devices } from '../shared/devices.ts';
-import { EVENTS_WORLD, playEvents, STRIKES } from './events.ts';
+import { EVENTS_WORLD, linksOf, playEvents, STRIKES } from './events.ts';
 import type { EventsPlan } from './events.ts';
 import { drawPlan, drawShortPlan, worldOf } from './plan.ts';
 import type { Plan } from './plan.ts';
@@ -65,11 +65,11 @@ const events = defineGeneralTest<Cluster, EventsPlan>({
   devices,
   settings: { guest: 'kv' },
   plan: (draw) => ({ world: drawEach(draw, EVENTS_WORLD), strikes: drawStrikes(draw, draw.pick(STRIKES)) }),
-  world: ({ world: { servers, guest, maxLag, clockOffMs, wireMs } }) => ({
-    servers,
-    network: () => compose(labrpc(), uniformDelay(wireMs, wireMs)),
-    settings: { guest, maxLag, clocksOffMs: { n1: clockOffMs, n2: -clockOffMs, n3: clockOffMs } },
-  }),
+  world({ world }) {
+    const { servers, guest, maxLag, clockOffMs } = world;
+    const clocksOffMs = { n1: clockOffMs, n2: -clockOffMs, n3: clockOffMs };
+    return { servers, network: () => linksOf(world), settings: { guest, maxLag, clocksOffMs } };
+  },
   run: playEvents,
 });
 

@@ -1,8 +1,9 @@
 import { noteScales } from '@lockstep/test-harness/services';
 import { checkIdleTraffic } from '../../shared/costs.ts';
+import { quietWithSurvivors } from '../../shared/quiet.ts';
 import type { Plan, Step } from '../plan.ts';
 import { Stage } from '../stage.ts';
-import { failOver, untilRedundant } from './backups.ts';
+import { crash, untilRedundant } from './backups.ts';
 import { checkCopyBytes, runBusyJoin, runChurn, runJoin } from './copies.ts';
 import { runDeadline } from './deadlines.ts';
 import { runLag } from './lag.ts';
@@ -63,10 +64,17 @@ async function repair(stage: Stage): Promise<void> {
 
 /** Checks that an idle pair is stable, and that earlier steps have left no traffic behind. */
 async function checkRest(stage: Stage): Promise<void> {
-  if (!(await stage.quiet()) || stage.backups.length === 0) return;
+  if (!(await stage.untilKeysExpired()) || stage.backups.length === 0) return;
   const { epoch } = stage.cluster.storage;
   await checkIdleTraffic(stage.cluster, 1);
   stage.cluster.checkNobodyWentLive(epoch);
+}
+
+/** Ends a run with a quiet period and a last request. The period has a deadline, so heavy work must end before it. */
+export async function finishQuietly(stage: Stage, quiet: () => Promise<void>): Promise<void> {
+  await stage.drain();
+  await quiet();
+  await stage.serves();
 }
 
 /** Runs the steps of part D. */
@@ -79,7 +87,11 @@ export async function playWithSpares(stage: Stage, { episodes: steps, bytes }: P
   await repair(stage);
   await checkPrices(stage, bytes);
   await checkCopyBytes(stage);
-  await failOver(stage);
+  const { cluster } = stage;
+  const { epoch } = cluster.storage;
+  await crash(stage, [cluster.live]);
+  await stage.successor(epoch);
+  await finishQuietly(stage, () => cluster.quietInStages());
 }
 
 /** Runs the steps of part C. */
@@ -94,6 +106,10 @@ export async function playWithoutSpares(
     stage.slackMs = 0;
     await runStep(stage, step);
   }
+  // A server that has been replaced stays away, because only part D teaches it to return.
+  const without =
+    stage.backups.length > 0 ? stage.others.filter((one) => !stage.cluster.world.isUp(one)) : stage.others;
+  await finishQuietly(stage, () => stage.cluster.quiet({ without, needsBackup: false }));
 }
 
 /** The guest `corners` halts about 10,000 instructions after this count. */
@@ -116,10 +132,13 @@ async function playHalt(stage: Stage): Promise<void> {
   await greet();
   await stage.drain();
   await greet();
-  if (stage.backups.length === 0) return;
-  await cluster.world.sleep(1_000);
-  stage.cluster.checkNobodyWentLive(1);
-  cluster.world.crash(cluster.live);
-  await stage.successor(1);
+  if (stage.backups.length > 0) {
+    await cluster.world.sleep(1_000);
+    stage.cluster.checkNobodyWentLive(1);
+    cluster.world.crash(cluster.live);
+    await stage.successor(1);
+    await greet();
+  }
+  await quietWithSurvivors(cluster);
   await greet();
 }
