@@ -160,7 +160,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'undone/untaken': '虚拟机程序已经空闲，{live} 却还有 {count} 个数据包没有从交换机取走',
   'undone/ungiven': '{live} 从交换机取走的数据包中，还有 {count} 个没有交给虚拟机程序',
   'undone/timer': '虚拟机程序的定时器时长为 {delay} ms，{live} 却还没有触发它',
-  'undone/replay': '{live} 上的虚拟机程序在指令 {count} 处空闲，备节点的虚拟机却只执行到 {reached}',
+  'undone/replay': '{live} 上的虚拟机程序运行到第 {count} 条指令后已经空闲，备节点却才到第 {reached} 条',
   'undone/redundancy': '{live} 能连上 {others、}，却还没有一个已经追上它的备节点',
   'trouble/lost entries': '下一个故障：主节点发出的消息丢失',
   'trouble/lost replies': '下一个故障：发给主节点的消息丢失',
