@@ -210,6 +210,7 @@ async function beginCopy(stage: Stage): Promise<void> {
 /** Causes a failure, and returns its victims. */
 async function cause(stage: Stage, { victim, how }: Failure): Promise<readonly NodeId[]> {
   const { cluster } = stage;
+  stage.forgetBackup();
   if (victim === 'copy') await beginCopy(stage);
   const victims = { primary: [cluster.live], backup: cluster.storage.backups, copy: stage.others }[victim];
   for (const server of victims) {
