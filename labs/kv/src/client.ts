@@ -17,6 +17,8 @@ export type Task = TaskOf<Client>;
 
 /** One boot of a client machine. It records every operation. */
 export class Client extends ClientMachine {
+  /** The lock handles that this boot has created. */
+  readonly lockers: Locker[] = [];
   readonly #context: BootContext<KvSeen>;
   readonly #implementation: KvImplementation;
   readonly #scope: Host;
@@ -37,6 +39,11 @@ export class Client extends ClientMachine {
     return this.#recorder.returned;
   }
 
+  /** An operation that hasn't ended. A machine that waits for a lock may always have one, so it reports none. */
+  get awaited(): string | Sentence | undefined {
+    return this.lockers.some(({ state }) => state === 'acquiring') ? undefined : this.#recorder.awaited;
+  }
+
   /** Creates another clerk on this machine. */
   makeClerk(): RecordedClerk {
     const name = this.#name();
@@ -55,7 +62,9 @@ export class Client extends ClientMachine {
   makeLock(clerk: KvClerk, name: string): Locker {
     const holder = this.#name();
     const lock = this.#implementation.lock(this.#scope, this.#clerkOfLock(clerk, name), name);
-    return new Locker(lock, name, holder, (seen) => this.#context.observe(seen));
+    const locker = new Locker(lock, name, holder, (seen) => this.#context.observe(seen));
+    this.lockers.push(locker);
+    return locker;
   }
 
   /** Notes that the test makes a write to `key` throw `OutcomeUnknown`. */

@@ -1,13 +1,23 @@
 import type { KvClerk, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { ScriptWorld } from '@lockstep/test-harness/suite';
+import { labrpc } from '@lockstep/test-harness/faults';
+import type { NetworkModel } from '@lockstep/test-harness/faults';
+import type { ScriptWorld, Undone } from '@lockstep/test-harness/suite';
 import { invokeWhenBooted, ScriptClerk, StoreCluster } from '@lockstep/test-harness/services';
-import type { Begun as BegunOn, ClerkOptions, Milestone, RaftBelow } from '@lockstep/test-harness/services';
-import { LEADER_MS, SETTLE_MS } from '../suite/shared/limits.ts';
+import type {
+  Begun as BegunOn,
+  ClerkOptions,
+  Milestone,
+  QuietOptions,
+  RaftBelow,
+} from '@lockstep/test-harness/services';
+import { LEADER_MS, LOG_BASE_BYTES, LOG_FACTOR, SETTLE_MS } from '../suite/shared/limits.ts';
 import { SAVED, Server } from './boot.ts';
 import type { Driver } from './boot.ts';
 import { Client } from './client.ts';
 import type { Task } from './client.ts';
+import type { KvSettings } from './settings.ts';
+import { stuckLock } from './stuck-locks.ts';
 import { broken, say } from './words.ts';
 
 /** A task that has started on a client machine. */
@@ -17,6 +27,8 @@ export type Begun = BegunOn<Client>;
 export class Cluster extends StoreCluster<Driver, Client> {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
+  /** Each boot of a client that has run a task. A lock outlives the boot that holds it. */
+  readonly #boots = new Map<Client, NodeId>();
 
   constructor(world: ScriptWorld<Driver>) {
     super(world, (driver) => driver instanceof Client);
@@ -36,6 +48,13 @@ export class Cluster extends StoreCluster<Driver, Client> {
     return driver instanceof Client ? driver.returned : undefined;
   }
 
+  override begin(client: NodeId, what: string, task: Task): Promise<Begun> {
+    return super.begin(client, what, (machine) => {
+      this.#boots.set(machine, client);
+      return task(machine);
+    });
+  }
+
   /** Waits for tasks to end. A task also ends when its machine crashes. */
   ended(tasks: readonly Begun[], withinMs: number = SETTLE_MS, why?: string | Sentence): Promise<void> {
     return this.tasks.ended(tasks, withinMs, why);
@@ -46,6 +65,57 @@ export class Cluster extends StoreCluster<Driver, Client> {
     const begun = await this.begin(client, what, task);
     const why = say(this.servers.length > 1 ? 'a majority in reach' : 'the server in reach', {});
     await this.ended([begun], withinMs, why);
+  }
+
+  // Quiet periods.
+
+  /**
+   * Has a quiet period in which these tasks must also end. Any absent servers then return, for a second one.
+   *
+   * @param tasks tasks that are down to their last operations.
+   */
+  async recover(tasks: readonly Begun[], options: QuietOptions = {}): Promise<void> {
+    await this.keepQuiet(options, (present) => {
+      const client = tasks.find((task) => !this.tasks.isOver(task))?.client;
+      const left = this.undone(present);
+      if (left !== undefined || client === undefined) return left;
+      return { what: say('undone/task', { client }), actors: [client] };
+    });
+    if (options.without !== undefined && options.without.length > 0) await this.quiet();
+  }
+
+  /** In half of the seeds, picks a minority that stays away in a quiet period. It leaves out `needed`. */
+  drawAbsent(needed?: NodeId): NodeId[] {
+    return this.draw.chance(0.5) ? this.drawMinority().filter((server) => server !== needed) : [];
+  }
+
+  protected override undone(present: readonly NodeId[]): Undone | undefined {
+    const handles = [...this.#boots].flatMap(([machine, client]) => {
+      const hasCrashed = this.world.driver(client) !== machine;
+      return machine.lockers.map((locker) => ({ locker, client, hasCrashed }));
+    });
+    return (
+      this.unansweredOperation(present, (machine) => machine.awaited) ??
+      stuckLock(handles) ??
+      this.#uncompactedLog(present)
+    );
+  }
+
+  #uncompactedLog(present: readonly NodeId[]): Undone | undefined {
+    const { maxLogBytes, isAlone, reads = 'log' }: KvSettings = this.world.settings;
+    if (maxLogBytes === undefined || isAlone === true) return undefined;
+    // Part D doesn't depend on part C, so its tests accept a store that takes no snapshots.
+    if (reads !== 'log' && this.largestSnapshot === 0) return undefined;
+    return this.oversizedLog(present, LOG_FACTOR * maxLogBytes + LOG_BASE_BYTES);
+  }
+
+  protected override get recoveryMs(): number {
+    return SETTLE_MS;
+  }
+
+  /** A clerk may try every absent server before it finds the leader, so those calls have to fail quickly. */
+  protected override quietNetwork(): NetworkModel {
+    return labrpc();
   }
 
   // Faults.

@@ -4,32 +4,37 @@ import { say } from './words.ts';
 
 /** A lock handle that reports to the judges. */
 export class Locker {
+  readonly name: string;
+  state: 'idle' | 'acquiring' | 'holding' | 'releasing' = 'idle';
   readonly #lock: KvLock;
-  readonly #name: string;
   readonly #holder: string;
   readonly #observe: (seen: Locked) => void;
 
   constructor(lock: KvLock, name: string, holder: string, observe: (seen: Locked) => void) {
     this.#lock = lock;
-    this.#name = name;
+    this.name = name;
     this.#holder = holder;
     this.#observe = observe;
   }
 
   async acquire(): Promise<void> {
+    this.state = 'acquiring';
     await this.#lock.acquire();
+    this.state = 'holding';
     this.#show('acquired');
   }
 
   async release(): Promise<void> {
     // Report before the call: another client may acquire the lock before the reply arrives.
     this.#show('releasing');
+    this.state = 'releasing';
     await this.#lock.release();
+    this.state = 'idle';
   }
 
   #show(kind: Locked['kind']): void {
     // The sentence shows no holder, but the trace hash covers it.
-    const seen = { lock: this.#name, holder: this.#holder };
+    const seen = { lock: this.name, holder: this.#holder };
     this.#observe({ kind, text: say(kind, seen), ...seen });
   }
 }

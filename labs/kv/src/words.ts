@@ -36,6 +36,10 @@ const ENGLISH = {
   'a majority in reach': 'a majority of the servers was reachable',
   'the server in reach': 'the server was reachable',
   told: 'gets an answer ({what})',
+  // What a quiet period left undone.
+  'undone/acquire': '{client} is still waiting for the lock {lock}, although no client has it',
+  'undone/release': "{client}'s release of the lock {lock} still hasn't returned",
+  'undone/task': "{client} still hasn't finished the operations that it began earlier",
   // Client events.
   'its outcome': '{operation}: outcome unknown',
   'another version': 'a version mismatch',

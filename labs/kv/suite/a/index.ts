@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../quiet/tests.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { loneWorlds, questionWorlds } from '../worlds/tests.ts';
 import { edgeCases } from './edge-cases.ts';
@@ -27,6 +28,7 @@ export const partA = definePart<Cluster>({
     lateLockWrites,
     loneWorlds,
     scaleWorlds.A,
+    quietWorlds.A,
     questionWorlds.session,
   ],
 });

@@ -14,7 +14,7 @@ const plannedRestart = defineTest<Cluster, number[]>({
     'The test asks the server for its state and restarts it with that state, while clients retry lost ' +
     'messages. The server must still recognize duplicates of earlier requests. The saved state must not ' +
     'grow with the number of operations.',
-  points: 3,
+  points: 2,
   servers: 1,
   course: ['TestMemGet2', 'TestMemPut2', 'TestMemAppend2'],
   network: unreliable,

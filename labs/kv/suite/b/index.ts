@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../quiet/tests.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { clockWorlds } from '../worlds/clocks.ts';
 import { minorityWorlds } from '../worlds/minority.ts';
@@ -34,6 +35,7 @@ export const partB = definePart<Cluster>({
     backlogWorlds,
     clockWorlds,
     minorityWorlds,
+    quietWorlds.B,
     questionWorlds.retry,
   ],
 });

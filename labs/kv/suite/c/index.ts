@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../quiet/tests.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { compactedWorlds, transitionWorlds } from '../worlds/tests.ts';
@@ -32,5 +33,6 @@ export const partC = definePart<Cluster>({
     scaleWorlds.C,
     transitionWorlds,
     singleFaultWorlds,
+    quietWorlds.C,
   ],
 });

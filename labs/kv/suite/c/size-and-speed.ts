@@ -12,7 +12,7 @@ const size = defineTest<Cluster>({
   about:
     'One client performs three hundred operations on one key, whose value stays short. The snapshot and ' +
     'the log must stay small too.',
-  points: 2.5,
+  points: 2,
   servers: 3,
   course: ['TestSnapshotSize4C', 'TestSnapshotSize3B'],
   network: reliable,

@@ -2,6 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { KvSettings } from '../../src/settings.ts';
+import { quietWorlds } from '../quiet/tests.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { readWorlds } from '../worlds/tests.ts';
 import { appliedLate } from './applied-late.ts';
@@ -25,6 +26,8 @@ export const partD = definePart<Cluster>({
       ...appliedLate,
       ...costs,
       ...readWorlds,
+      quietWorlds.index,
+      quietWorlds.lease,
     ].map(asking),
     scaleWorlds.index,
     scaleWorlds.lease,

@@ -15,8 +15,9 @@ async function play(cluster: Cluster, { steps, servers, settings }: Plan): Promi
     cluster.network.use(stage.network(faults));
     await stage.warmUp();
     await DIMENSIONS[name].step(stage, amount, faults);
-    stage.repair();
+    await cluster.recover([], { without: cluster.drawAbsent(cluster.leader()) });
   }
+  await stage.look(['warm']);
   stage.boundSnapshots();
 }
 
@@ -92,10 +93,10 @@ const LEASE: Scope = {
 /** The tests that draw sizes, counts, durations and options. */
 export const scaleWorlds = {
   A: scaleTest('kv/A/scale-worlds', 'One server and its locks at any scale', 1, A),
-  B: scaleTest('kv/B/scale-worlds', 'A replicated store at any scale', 4, B),
+  B: scaleTest('kv/B/scale-worlds', 'A replicated store at any scale', 3, B),
   C: scaleTest('kv/C/scale-worlds', 'Snapshots and sessions at any scale', 1, C),
   index: scaleTest('kv/D/index-scale-worlds', 'Reads with readIndex at any scale', 2, INDEX),
-  lease: scaleTest('kv/D/lease-scale-worlds', 'Reads under a lease at any scale', 4, LEASE),
+  lease: scaleTest('kv/D/lease-scale-worlds', 'Reads under a lease at any scale', 3, LEASE),
 };
 
 /** Returns a scope whose runs have two steps, drawn from either of these scopes. */

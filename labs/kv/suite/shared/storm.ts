@@ -16,6 +16,8 @@ export interface StormOptions extends LoadOptions {
   readonly isCrashing?: boolean;
   /** Check the size of Raft's log. */
   readonly isCompacted?: boolean;
+  /** End the last round with a quiet period. The course's tests keep their network and disks to the end. */
+  readonly endsQuietly?: boolean;
 }
 
 /** The random choices of a storm. */
@@ -65,7 +67,9 @@ export async function storm(
     else await cluster.sleep(ROUND_MS);
     if (options.isCrashing === true) await powerFailure(cluster, round);
     await cluster.stop();
-    await cluster.ended(begun, SETTLE_MS, 'all faults had been healed');
+    if (options.endsQuietly === true && round === rounds.at(-1))
+      await cluster.recover(begun, { without: cluster.drawAbsent() });
+    else await cluster.ended(begun, SETTLE_MS, 'all faults had been healed');
     if (options.isCompacted === true) boundLog(cluster);
   }
   await cluster.run(cluster.client(0), 'a last look', readAll(options.keys));

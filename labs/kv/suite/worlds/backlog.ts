@@ -5,7 +5,7 @@ import type { Drawn } from '@lockstep/test-harness/services';
 import type { Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { readAll } from '../../src/load.ts';
-import { SEQUENCE_MS, SETTLE_MS } from '../shared/limits.ts';
+import { SEQUENCE_MS } from '../shared/limits.ts';
 
 /** The choices of a run. Retries are costly to simulate, so only a few operations wait through the whole outage. */
 export const BACKLOG = {
@@ -63,9 +63,7 @@ export async function playBacklog(cluster: Cluster, plan: Drawn<typeof BACKLOG>)
   await cluster.sleep(LATE_MS);
   cluster.restart(...cluster.servers);
   // Reconnect only after the election. So many operations could otherwise retry faster than the simulator allows.
-  await cluster.waitForLeader();
-  cluster.network.heal();
-  cluster.network.use(labrpc());
-  await cluster.ended(begun, SETTLE_MS, 'all faults had been healed');
+  const leader = await cluster.waitForLeader();
+  await cluster.recover(begun, { without: cluster.drawAbsent(leader) });
   await cluster.run(client, 'a last look', readAll(10));
 }

@@ -4,7 +4,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
 import { beginLoad, drawStorm, storm, type StormPlan } from '../shared/storm.ts';
 
-const OPTIONS = { clients: 2, servers: 3, keys: 3, restMs: 100, isCrashing: true };
+const OPTIONS = { clients: 2, servers: 3, keys: 3, restMs: 100, isCrashing: true, endsQuietly: true };
 
 /** Restarts the clients in the middle of their operations, and then the servers. */
 export const clockWorlds = withResetClocks<Cluster, StormPlan>({

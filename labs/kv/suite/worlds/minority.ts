@@ -39,6 +39,7 @@ export const minorityWorlds = defineGeneralTest<Cluster, number[]>({
       cluster.heal();
       await cluster.sleep(LEADER_MS);
     }
+    await cluster.quiet();
     await cluster.run(cluster.client(0), 'a last look', readAll(NEW_CLERKS + 1));
   },
 });

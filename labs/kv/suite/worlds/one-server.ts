@@ -6,7 +6,6 @@ import type { Begun, Cluster } from '../../src/cluster.ts';
 import { drawLoad } from '../../src/load.ts';
 import { PUT_GROWTH_BYTES, SETTLE_MS } from '../shared/limits.ts';
 import { HOLD_MS, LONG_HOLD_MS, takeTurns } from '../shared/locks.ts';
-import { reliable } from '../shared/networks.ts';
 import { CLIENTS, DrawnClients } from './drawn-clients.ts';
 
 const WORLD = {
@@ -146,8 +145,8 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
     }
     for (const client of cluster.clients) network.unblock(server, client);
   }
-  network.use(reliable());
   await cluster.stop();
-  await cluster.ended(begun, 2 * SETTLE_MS, 'the server was always up');
+  // Every client that waits for a lock still gets its turn.
+  await cluster.recover(begun, { withinMs: 2 * SETTLE_MS });
   await boundSaved(cluster, clients);
 }

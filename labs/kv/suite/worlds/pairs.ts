@@ -3,6 +3,7 @@ import { meetInPairs, PAIRS_MET, singleOperations } from '@lockstep/test-harness
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
+import { readAll } from '../../src/load.ts';
 import { SEQUENCE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -33,5 +34,7 @@ export const pairWorlds = defineGeneralTest<Cluster, number>({
       run: (what, task: Task) => cluster.run(cluster.client(0), what, task, SEQUENCE_MS),
     });
     if (hasMet) cluster.reached(PAIRS_MET);
+    await cluster.quiet();
+    await cluster.run(cluster.client(0), 'a last look', readAll(contenders.length));
   },
 });

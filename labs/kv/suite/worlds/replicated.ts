@@ -1,5 +1,4 @@
 import type { NodeId } from '@lockstep/api';
-import { promptDisk } from '@lockstep/test-harness/faults';
 import {
   bareMajority,
   drawEach,
@@ -14,8 +13,6 @@ import type { Begun, Cluster } from '../../src/cluster.ts';
 import { drawLoad } from '../../src/load.ts';
 import type { KvSettings } from '../../src/settings.ts';
 import { LOG_BYTES } from '../shared/choices.ts';
-import { SETTLE_MS } from '../shared/limits.ts';
-import { reliable } from '../shared/networks.ts';
 import { CLIENTS, DrawnClients } from './drawn-clients.ts';
 import { checkRepaired } from './repaired.ts';
 import { drawTurn, prepare, takeTurn } from './turns.ts';
@@ -85,17 +82,6 @@ export function worldOf({ world, isCompacted, reads = 'log' }: Plan): DrawnWorld
   };
 }
 
-function repair(cluster: Cluster): void {
-  cluster.network.heal();
-  cluster.network.use(reliable());
-  for (const node of cluster.servers) {
-    cluster.world.useDisk(node, promptDisk());
-    cluster.world.resume(node);
-    cluster.world.bendClock(node, { rate: 1 });
-  }
-  cluster.restart(...cluster.servers);
-}
-
 /** Starts the load of every client, or of `only` one. */
 export async function beginLoads(
   cluster: Cluster,
@@ -110,11 +96,14 @@ export async function beginLoads(
   return begun;
 }
 
-/** Ends all faults, and waits for the clients' last operations. */
-export async function endLoads(cluster: Cluster, begun: readonly Begun[]): Promise<void> {
-  repair(cluster);
+/** Stops the clients. Their last operations must end in a quiet period. */
+export async function endLoads(
+  cluster: Cluster,
+  begun: readonly Begun[],
+  without: readonly NodeId[] = [],
+): Promise<void> {
   await cluster.stop();
-  await cluster.ended(begun, SETTLE_MS, 'all faults had been healed');
+  await cluster.recover(begun, { without });
 }
 
 /** Deposes leaders, runs on bare majorities, and then checks the repaired cluster. */
@@ -151,7 +140,7 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
     if (isOverlap) cluster.reached(OVERLAP);
     if (round.heals) await endLoads(cluster, begun);
   }
-  await endLoads(cluster, begun);
+  await endLoads(cluster, begun, cluster.drawAbsent());
   await checkRepaired(cluster, clients);
 }
 

@@ -34,7 +34,7 @@ async function play(cluster: Cluster, { world, shortRounds, seeds }: Plan): Prom
     statusOf: (server) => cluster.below(server)?.status,
   });
   if (productive >= PRODUCTIVE_ROUNDS) cluster.reached(RETURNED);
-  await endLoads(cluster, begun);
+  await endLoads(cluster, begun, cluster.drawAbsent());
   await cluster.run(cluster.client(0), 'a look at what the next leader has', clients.look);
 }
 

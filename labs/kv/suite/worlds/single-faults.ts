@@ -50,7 +50,7 @@ class Operations {
         tasks.push(begun);
       },
       isDone: () => tasks.every((task) => cluster.hasEnded(task)),
-      check: () => cluster.ended(tasks, SETTLE_MS, 'a single fault was over').then(() => this.#look()),
+      check: () => cluster.recover(tasks).then(() => this.#look()),
     };
   }
 

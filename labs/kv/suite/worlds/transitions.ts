@@ -7,7 +7,7 @@ import type { Begun, Cluster } from '../../src/cluster.ts';
 import { readAll } from '../../src/load.ts';
 import { ELECTION_MS } from '../shared/choices.ts';
 import { succession } from '../shared/leaders.ts';
-import { SEQUENCE_MS, SETTLE_MS } from '../shared/limits.ts';
+import { SEQUENCE_MS } from '../shared/limits.ts';
 
 /*
  * A server falls behind and catches up from a snapshot. Soon afterward it restarts and becomes the leader, so clients
@@ -179,7 +179,7 @@ async function elect(cluster: Cluster, workload: Workload, server: NodeId, round
 async function settle(cluster: Cluster, ...waiting: Begun[]): Promise<void> {
   cluster.network.heal();
   await cluster.waitForLeader();
-  await cluster.ended(waiting, SETTLE_MS, 'all faults had been healed');
+  await cluster.recover(waiting);
 }
 
 /** Waits for something that a correct solution doesn't have to do. */

@@ -43,6 +43,17 @@ export class CourseCluster extends Cluster {
       }
     }
   }
+
+  /** MIT lets a clerk wait for a leader that is cut off, so no server stays away. */
+  override async recover(tasks: readonly Begun[]): Promise<void> {
+    await this.quiet();
+    await this.ended(tasks, SLOW_MS, 'all faults had been healed');
+  }
+
+  /** {@link ended} and `checkSizes` demand the same work, with MIT's limits. */
+  protected override undone(): undefined {
+    return undefined;
+  }
 }
 
 /** Adds MIT's deadline to the test of a minority, whose script waits for the first client only after the partition. */

@@ -34,10 +34,10 @@ const listed = rulesFrom('kv', [
   {
     use: 'safety',
     needs: 'persist',
-    tests:
-      'B/leadership-lost B/deposed-leader B/leads-again B/inherited-requests B/worlds B/pair-worlds search/worlds',
+    tests: `B/leadership-lost B/deposed-leader B/leads-again B/inherited-requests B/worlds B/pair-worlds
+      B/quiet-worlds search/worlds`,
   },
-  { use: 'safety', needs: 'snapshot', tests: 'C/worlds C/single-fault-worlds' },
+  { use: 'safety', needs: 'snapshot', tests: 'C/worlds C/single-fault-worlds C/quiet-worlds' },
   {
     use: 'safety',
     needs: 'snapshot',
