@@ -102,9 +102,9 @@ export const REPLICATED = {
     await scene.fill();
     cluster.restart(server);
     await cluster.sleep(ELECTION_MS);
-    await bringToLead(cluster, server);
+    // Slow clocks could stretch an election beyond its limit.
+    await bringToLead(cluster, server, 1);
     await scene.begin();
-    // The others may still have timers from their slow clocks, which would delay another election.
-    return cluster.leader();
+    return server;
   },
 } satisfies Record<string, LastEvent>;

@@ -66,7 +66,7 @@ export class Work {
   async contend(kind: Locking): Promise<{ waiting: Begun; release: () => Promise<void> }> {
     const cluster = this.#cluster;
     const name = `l${++this.#locks}`;
-    const random = new Lcg(cluster.draw.integer(0, 2 ** 31 - 1));
+    const random = new Lcg(cluster.draw.integer(0, 2_147_483_647));
     const handleOn = (machine: Client): Locker => {
       const clerk = machine.makeClerk();
       const doubtful = new DoubtfulClerk(clerk, random, (ms) => machine.sleep(ms), machine.doubted);

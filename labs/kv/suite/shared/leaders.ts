@@ -32,13 +32,16 @@ const MAX_ELECTIONS = 10;
  * Makes a server the leader. It speeds up that server's clock, and disconnects any other server that gets elected.
  * Another server may still win an election, by chance or because it refuses to vote so soon after hearing from a
  * leader.
+ *
+ * @param othersRate the speed of the other followers' clocks.
  */
-export async function bringToLead(cluster: Cluster, server: NodeId): Promise<boolean> {
+export async function bringToLead(cluster: Cluster, server: NodeId, othersRate = SLOW): Promise<boolean> {
   for (let election = 0; election < MAX_ELECTIONS; election++) {
     const present = await cluster.waitForLeader();
     if (present === server) return true;
     const others = cluster.servers.filter((one) => one !== present);
-    for (const other of others) cluster.world.bendClock(other, { rate: other === server ? FAST : SLOW });
+    for (const other of others)
+      cluster.world.bendClock(other, { rate: other === server ? FAST : othersRate });
     // Their election timers restart at the next heartbeat.
     await cluster.sleep(ELECTION_MS / 5);
     cluster.network.disconnect(present);

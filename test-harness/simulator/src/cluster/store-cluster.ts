@@ -151,7 +151,8 @@ export abstract class StoreCluster<
 
   /**
    * Each server must compact its log, but it can discard only what it has applied. A leader that has submitted nothing
-   * in its term can't commit older entries (Raft §5.4.2), or replace a follower's stale ones. Then any log may stay long.
+   * in its term can't commit older entries (Raft §5.4.2), or replace a follower's stale ones. Then any log may
+   * stay long.
    *
    * @param group the servers of one Raft group that take part in the quiet period.
    * @param limit the most that {@link logBytes} may be.
