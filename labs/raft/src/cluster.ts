@@ -3,7 +3,7 @@ import { sizeOf } from '@lockstep/api';
 import type { Sentence, Value } from '@lockstep/sentences';
 import { ServerCluster, type Milestone } from '@lockstep/test-harness/services';
 import { Interrupted, noteHeadroom, textOf } from '@lockstep/test-harness/suite';
-import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, Undone, Violation } from '@lockstep/test-harness/suite';
 import { RAFT_SCOPE } from './boot.ts';
 import { asCommand, makeCommand, operationOf, show } from './commands.ts';
 import type { Command } from './commands.ts';
@@ -14,6 +14,7 @@ import * as N from './numbers.ts';
 import { describeNextTerm, describeServers, leadToNextTerm } from './report.ts';
 import type { ServerChange, ServerReport } from './report.ts';
 import type { RaftSeen } from './seen.ts';
+import { findUndone } from './undone.ts';
 import { broken, say, type Property } from './words.ts';
 
 /** A command that a server has accepted, with the index and term that it returned. */
@@ -368,6 +369,16 @@ export class Cluster extends ServerCluster<Driver> {
   /** Returns the connected servers if all of them are needed to reach `expected`. */
   #needed(expected: number): NodeId[] | undefined {
     return expected >= this.connected.length ? this.connected : undefined;
+  }
+
+  // Quiet periods. The absent servers are cut off, so the connected ones are those that take part.
+
+  protected override undone(): Undone | undefined {
+    return findUndone(this.#progress());
+  }
+
+  protected override get recoveryMs(): number {
+    return N.AGREE_MS;
   }
 
   // Measurements.

@@ -51,7 +51,11 @@ export function explainLag(servers: readonly ServerProgress[], wait: Wait): Lag 
   if (first === undefined) return explainStandstill(servers, front, wait);
   const { length } = first.commands;
   const sentences = describeLaggard(first, front);
-  return { sentences, node: first.node, lead: leadTo(first, length + 1, front.commands[length], wait) };
+  return {
+    sentences,
+    node: first.node,
+    lead: { ...leadTo(first, length + 1, front.commands[length]), sinceMs: wait.sinceMs },
+  };
 }
 
 function describeLaggard(server: ServerProgress, front: ServerProgress): Sentence[] {
@@ -87,7 +91,10 @@ function explainStandstill(servers: readonly ServerProgress[], front: ServerProg
   const [follower] = servers
     .filter((one) => one !== leader && one.status.term === status.term)
     .toSorted((a, b) => a.commands.length - b.commands.length);
-  return { sentences, lead: leadTo(follower ?? leader, accepted.index, accepted.command, wait) };
+  return {
+    sentences,
+    lead: { ...leadTo(follower ?? leader, accepted.index, accepted.command), sinceMs: wait.sinceMs },
+  };
 }
 
 function describePast(server: ServerProgress): Sentence[] {
@@ -104,15 +111,14 @@ function describePast(server: ServerProgress): Sentence[] {
   return past;
 }
 
-function leadTo(
+/** Tells the explainers which server needs which entry. */
+export function leadTo(
   { node }: ServerProgress,
   index: number,
   command: Command | undefined,
-  { sinceMs }: Wait,
-): LogStall {
+): Omit<LogStall, 'sinceMs'> {
   return {
     kind: 'stall',
-    sinceMs,
     waiting: [node],
     behind: { node, index, command: command === UNKNOWN ? undefined : command },
   };

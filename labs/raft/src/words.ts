@@ -281,6 +281,12 @@ const ENGLISH = {
   'restarted at': '{node} restarted at {at}.',
   'restarted behind': '{node} restarted at {at}, and had applied up to index {index} before it crashed.',
   'reconnected at': '{node} was reconnected at {at}.',
+  'undone/no leader': '{nodes and } still have no leader',
+  'undone/term': '{leader} leads term {term}, but {node} is still in term {other}',
+  'undone/accepted':
+    'the leader {leader} has applied only up to index {last}, although it accepted {command} at index {index}',
+  'undone/behind':
+    '{node} has applied only up to index {index}, while its leader {leader} is at index {last}',
   'in term': 'in term {term}',
   server: '{id, }: {state}',
   crashed: 'crashed{link}',

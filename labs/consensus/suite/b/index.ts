@@ -3,7 +3,7 @@ import { adopted } from '../shared/adoption.ts';
 import { oldRequests } from '../shared/old-requests.ts';
 import { storedPromise } from '../shared/promises.ts';
 import { slowBoot } from '../shared/slow-boot.ts';
-import { commitWorlds, partitionWorlds } from '../worlds/tests.ts';
+import { commitWorlds, partitionWorlds, quietWorlds } from '../worlds/tests.ts';
 import { keptPromise } from './kept-promise.ts';
 import { lateTakeover } from './late-takeover.ts';
 import { leadsAgain } from './leads-again.ts';
@@ -69,7 +69,7 @@ export const partB: SharedPart = {
       about:
         'The leader receives five commands at the same time. Unless the leader changes, all three servers ' +
         'must apply each command at the index that start() returned.',
-      points: 2,
+      points: 1,
     },
     {
       from: 'raft/B/rejoin',
@@ -142,5 +142,6 @@ export const partB: SharedPart = {
     partitionWorlds,
     commitWorlds,
     keptPromise,
+    quietWorlds.B,
   ],
 };

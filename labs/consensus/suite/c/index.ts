@@ -1,6 +1,7 @@
 import type { SharedPart } from '../../src/shared.ts';
 import { adoptedCopy } from '../shared/adoption.ts';
 import { ownEntry, plainCommands } from '../shared/durability.ts';
+import { quietWorlds } from '../worlds/tests.ts';
 import { busyFollower } from './busy-follower.ts';
 import { cutTakeover } from './cut-takeover.ts';
 import { followerAck } from './follower-ack.ts';
@@ -19,7 +20,7 @@ export const partC: SharedPart = {
       about:
         'First all servers crash and restart, then the leader, then a follower. The cluster commits commands ' +
         'between the crashes. Committed commands must survive every restart, and new ones must follow them.',
-      points: 2,
+      points: 1,
     },
     {
       from: 'raft/C/persist-2',
@@ -111,5 +112,6 @@ export const partC: SharedPart = {
         'leader wakes up thinking that it is still in charge, and must not cause any damage.',
       points: 1,
     },
+    quietWorlds.C,
   ],
 };

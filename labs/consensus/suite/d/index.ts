@@ -2,7 +2,7 @@ import type { SharedPart } from '../../src/shared.ts';
 import { lostWrites, ownEntry, plainCommands } from '../shared/durability.ts';
 import { oldSnapshot } from '../shared/old-requests.ts';
 import { slowSnapshotBoot } from '../shared/slow-boot.ts';
-import { repairWorlds } from '../worlds/tests.ts';
+import { quietWorlds, repairWorlds } from '../worlds/tests.ts';
 import { newestSnapshot } from './newest-snapshot.ts';
 import { tornSnapshot } from './torn-snapshot.ts';
 
@@ -18,7 +18,7 @@ export const partD: SharedPart = {
         'The service on each server takes a snapshot every ten commands. The server must discard the ' +
         'commands that the snapshot covers. The cluster commits about 300 commands, and each server must use ' +
         'less than 2000 bytes of disk space, not counting the snapshot.',
-      points: 3,
+      points: 2,
     },
     {
       from: 'raft/D/snapshot-install',
@@ -80,5 +80,6 @@ export const partD: SharedPart = {
     tornSnapshot,
     newestSnapshot,
     repairWorlds,
+    quietWorlds.D,
   ],
 };

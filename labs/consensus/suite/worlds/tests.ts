@@ -1,3 +1,4 @@
+import { drawQuietRounds, REPLICATION } from '@lockstep/lab-raft/steps';
 import { drawShortRounds, ROUND_FAULTS } from '@lockstep/test-harness/services';
 import type { Shared } from '../../src/shared.ts';
 
@@ -90,3 +91,19 @@ export const commitWorlds: Shared = {
     'takes over must keep the command.',
   points: 0,
 };
+
+/** These tests' descriptions don't mention Raft. Part B has restarts here, but none in the middle of a write. */
+export const quietWorlds = {
+  B: {
+    from: 'raft/B/quiet-worlds',
+    points: 1,
+    plan: (draw) =>
+      drawQuietRounds(draw, {
+        ...REPLICATION,
+        endings: [...REPLICATION.endings, 'all restart'],
+        absences: ['cut', 'down'],
+      }),
+  },
+  C: { from: 'raft/C/quiet-worlds', points: 1 },
+  D: { from: 'raft/D/quiet-worlds', points: 1 },
+} satisfies Record<string, Shared>;

@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../worlds/quiet.ts';
 import { questionWorlds } from '../worlds/tests.ts';
 import { commitWorlds, partitionWorlds } from '../worlds/rounds.ts';
 import { backup } from './backup.ts';
@@ -48,5 +49,6 @@ export const partB = definePart<Cluster>({
     repairPoint,
     commitWorlds,
     questionWorlds.divergence,
+    quietWorlds.B,
   ],
 });

@@ -9,7 +9,7 @@ export const rejoin = defineTest<Cluster>({
     'A disconnected leader accepts three commands while the others elect a new leader and commit. When ' +
     "the old leader rejoins, its entries conflict with the new leader's log and must be discarded (Raft " +
     '§5.3).',
-  points: 3,
+  points: 2,
   servers: 3,
   course: ['TestRejoin2B', 'TestRejoin3B'],
   network: reliable,

@@ -57,6 +57,7 @@ async function run(cluster: Cluster, steps: readonly Step[]): Promise<void> {
   isOver = true;
   await clients;
   await cluster.sleep(ELECTION_MS);
+  await cluster.quietInStages();
   await cluster.agree('last', cluster.size, { retry: true });
 }
 

@@ -64,7 +64,7 @@ export const figure8 = defineTest<Cluster, Crash[]>({
     'can commit. Servers restart in later terms with these entries still in their logs. A leader must ' +
     'not commit an entry from an earlier term just because a majority stores it (Raft §5.4.2, Figure 8). ' +
     'At the end, all five servers must agree.',
-  points: 3,
+  points: 2,
   servers: 5,
   course: ['TestFigure82C', 'TestFigure83C'],
   network: reliable,

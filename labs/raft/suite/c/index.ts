@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../worlds/quiet.ts';
 import { questionWorlds } from '../worlds/tests.ts';
 import { reliableChurn, unreliableChurn } from './churn.ts';
 import { figure8, figure8Unreliable } from './figure-8.ts';
@@ -33,5 +34,6 @@ export const partC = definePart<Cluster>({
     minorityEntry,
     questionWorlds.restart,
     questionWorlds.takeover,
+    quietWorlds.C,
   ],
 });

@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../worlds/quiet.ts';
 import { repeatedSnapshot } from './repeated-snapshot.ts';
 import { snapshotAllCrash } from './snapshot-all-crash.ts';
 import { snapshotBasic } from './snapshot-basic.ts';
@@ -25,5 +26,6 @@ export const partD = definePart<Cluster>({
     snapshotInit,
     tornSnapshot,
     repeatedSnapshot,
+    quietWorlds.D,
   ],
 });

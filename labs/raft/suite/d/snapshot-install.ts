@@ -42,7 +42,7 @@ export const snapshotInstall = installTest({
     'In each round, a follower or the leader is disconnected while the others commit entries and compact ' +
     'their logs. When that server returns, the leader must send it a snapshot, because the entries that ' +
     'it missed have been discarded. All three servers must then agree again (Raft §7, InstallSnapshot).',
-  points: 3,
+  points: 2.5,
   course: 'Install',
   network: reliable,
   fault: 'disconnect',
@@ -68,7 +68,7 @@ export const snapshotInstallCrash = installTest({
     'Like raft/D/snapshot-install, but servers crash. After a restart, a server must give its service ' +
     'the stored snapshot and then apply the entries that follow it. If it is too far behind, it must ' +
     "install the leader's snapshot (Raft §7).",
-  points: 3,
+  points: 2.5,
   course: 'InstallCrash',
   network: reliable,
   fault: 'crash',

@@ -3,7 +3,6 @@ import { drawEach, drawStrikes, strikeEvents } from '@lockstep/test-harness/serv
 import type { Drawn, Strike } from '@lockstep/test-harness/services';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { recover } from '../shared/faults.ts';
 import { reliable } from '../shared/networks.ts';
 
 const WORLD = {
@@ -70,6 +69,6 @@ async function play(cluster: Cluster, { world, rates, strikes }: Plan): Promise<
     isOver = true;
   };
   await cluster.together([load, strike]);
-  recover(cluster);
+  await cluster.quietInStages();
   await cluster.agree('repaired', cluster.size, { retry: true });
 }

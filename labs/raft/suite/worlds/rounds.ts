@@ -5,10 +5,9 @@ import type { ShortRound } from '@lockstep/test-harness/services';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { PATIENCE_MS } from '../shared/limits.ts';
+import { LEADER_MS, PATIENCE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { demandSnapshot, hasRestoredSnapshot } from '../shared/snapshots.ts';
-import { waitAtMost } from '../shared/staging.ts';
 
 const COMMITTED = 'commands were committed in several short rounds';
 /** The situation of rounds without commands. */
@@ -58,6 +57,7 @@ async function play(cluster: Cluster, { shortRounds }: Plan, snapshots: boolean)
       for (let i = 0; i < (snapshots ? 2 : 1); i++) void cluster.start(node, `${++commands}`);
   });
   if (productive >= PRODUCTIVE_ROUNDS) cluster.reached(COMMITTED);
+  await cluster.quietInStages({ withinMs: PATIENCE_MS });
   await cluster.agree('repaired', cluster.size, { withinMs: PATIENCE_MS });
   if (snapshots && !hasRestoredSnapshot(cluster)) await demandSnapshot(cluster);
 }
@@ -90,7 +90,8 @@ export async function playElections(cluster: Cluster, rounds: readonly ShortRoun
   const first = await cluster.waitForLeader();
   const firstTerm = cluster.termOf(first);
   await playRounds(cluster, first, rounds, () => undefined);
-  const last = await cluster.checkOneLeader();
+  await cluster.quietInStages({ withinMs: LEADER_MS });
+  const last = await cluster.waitForLeader();
   if (cluster.termOf(last) > firstTerm) cluster.reached(NEW_TERM);
 }
 
@@ -217,8 +218,9 @@ export async function playSeries(cluster: Cluster, series: readonly ShortRound[]
       const [latest] = cluster.claimants();
       if (latest !== undefined) void cluster.start(latest, `${++commands}`);
     });
-    // A deposed leader must step down before the next command, or it would be that third leader.
-    await waitAtMost(cluster, () => cluster.claimants().length === 1, PATIENCE_MS);
+    // This also lets a deposed leader step down before the next command, or it would be that third leader. No server
+    // stays away, because before step 5b it could return and win with an old log.
+    await cluster.quiet({ withinMs: PATIENCE_MS });
     await cluster.agree('repaired', cluster.size, { withinMs: PATIENCE_MS });
   }
   if (productive >= PRODUCTIVE_ROUNDS) cluster.reached(COMMITTED);

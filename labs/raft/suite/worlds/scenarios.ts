@@ -1,5 +1,5 @@
 import type { ScenarioPlan } from '@lockstep/test-harness/explore';
-import { deviations, labrpc } from '@lockstep/test-harness/faults';
+import { deviations } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
@@ -7,7 +7,7 @@ import type { Cluster } from '../../src/cluster.ts';
 /*
  * Tiny tests for exploration. In each test, three servers perform a single step of the protocol. Each message may be
  * prompt, late or lost, and any server may crash after any effect. The judges do the checking; the script only
- * requires a commit after everything has healed.
+ * requires the cluster to recover by itself, and then to commit.
  */
 
 /** The first delay lets a few messages overtake. The second leaves time for an election. */
@@ -19,13 +19,13 @@ const ELECTED_MS = 700;
 /** How often the script checks for a crashed server to restart. */
 const WATCH_MS = 2;
 
-/** Runs `body` with the plan's crashes, then heals everything and commits one more command. */
+/** Runs `body` with the plan's crashes, then has a quiet period and commits one more command. */
 async function explored(
   cluster: Cluster,
   { crashes }: ScenarioPlan,
   body: () => Promise<void>,
 ): Promise<void> {
-  const { world, network: wires } = cluster;
+  const { world } = cluster;
   let isOver = false;
   for (const { node, afterEffects } of crashes) world.crashAfterEffects(node, afterEffects);
   const reviving = crashes.map(({ node, downMs }) => async () => {
@@ -42,9 +42,7 @@ async function explored(
       isOver = true;
     },
   ]);
-  for (const node of cluster.connected) world.crashAfterEffects(node, Infinity);
-  wires.use(labrpc());
-  cluster.restart(...cluster.servers);
+  await cluster.quietInStages();
   await cluster.agree('last', cluster.size, { retry: true });
 }
 

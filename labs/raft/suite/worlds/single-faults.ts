@@ -82,6 +82,7 @@ function hasApplied(cluster: Cluster, node: NodeId, { index, command }: Start): 
 /** Each server must catch up by itself, and one further command must succeed. */
 async function check(cluster: Cluster, last: Start | undefined): Promise<void> {
   if (last !== undefined) await appliedByAll(cluster, last);
+  await cluster.quiet();
   await commit(cluster, 'one more');
 }
 

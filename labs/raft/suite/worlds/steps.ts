@@ -64,7 +64,7 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
     // The absent servers also have to catch up over the faulty links.
     if (round.heals) await waitShortly(cluster, () => cluster.claimants().length > 0, ELECTION_MS);
   }
-  recover(cluster);
+  await cluster.quietInStages({ withinMs: patienceFor(plan).withinMs });
   await cluster.agree('repaired', cluster.size, patienceFor(plan));
   if (plan.isMeasured) await checkRepaired(cluster, { ...plan, patience: patienceFor(plan) }, idleAtFirst);
 }

@@ -89,11 +89,14 @@ async function runSwarm(cluster: Cluster, { acts, absent, absence }: Swarm): Pro
     await cluster.sleep(act.ms);
   }
   await healMajority(cluster, absent, absence);
+  // A quiet period would end the one-way faults of the absent servers.
+  if (absence !== 'mute') await cluster.quiet({ without: absent.map((place) => cluster.at(place)) });
   const present = cluster.size - absent.length;
   await cluster.agree('majority', present, { retry: true });
   cluster.reached('a majority agreed while the others were away');
   heal(cluster);
   await Promise.all(started);
+  await cluster.quiet();
   await cluster.agree('last', cluster.size, { retry: true });
 }
 

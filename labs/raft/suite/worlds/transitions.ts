@@ -7,7 +7,7 @@ import type { Cluster, Start } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
 import { carrying, snapshotting } from '../../src/payloads.ts';
 import { waitShortly } from '../../src/wait-shortly.ts';
-import { awaitLead, HASTY, PATIENT, reboot, recover } from '../shared/faults.ts';
+import { awaitLead, HASTY, PATIENT, reboot } from '../shared/faults.ts';
 import { AGREE_MS } from '../shared/limits.ts';
 import { echoing, losingLarge, overtakingLarge, reliable } from '../shared/networks.ts';
 import { appliedUnlessElection } from '../shared/steps.ts';
@@ -86,9 +86,10 @@ export async function playTransitions(cluster: Cluster, { rounds, backlog }: Tra
     const outdated = await commitWithOnly(cluster, server, round);
     if (isRepaired) cluster.reached(RESTARTED);
     await electAfterRestart(cluster, server, outdated, round);
-    recover(cluster);
+    await cluster.quiet();
   }
   await returnToBacklog(cluster, backlog);
+  await cluster.quietInStages();
   await cluster.agree('last', cluster.size, { retry: true });
 }
 

@@ -65,10 +65,12 @@ export const unevenSnapshotWorlds = defineGeneralTest<Cluster, Round[]>({
       const [follower, third] = [cluster.after(leader, round.place), cluster.after(leader, 3 - round.place)];
       const play = round.late === 'leader' ? lateLeader : lateFollower;
       await play(cluster, { ...round, leader, follower, third, snapshotAt });
+      await cluster.quiet();
       await cluster.agree('all', cluster.size, { retry: true });
       if (round.restarts) cluster.crash(follower);
       cluster.restart(follower);
     }
+    await cluster.quietInStages();
     await cluster.agree('last', cluster.size, { retry: true });
   },
 });

@@ -52,11 +52,12 @@ export async function playCluster(cluster: Cluster, plan: ClusterPlan): Promise<
     const name = CLUSTER_STEPS[position];
     if (name === undefined) continue;
     await STEPS[name](cluster, plan);
-    recover(cluster);
+    await cluster.quiet();
     if (name === 'slowLinks' || name === 'slowDisks') await checkCommands();
     if (plan.snapshots) await commit(cluster, snapshotting(0));
   }
   await standInTurn(cluster);
+  await cluster.quietInStages();
   await checkIdle(cluster);
   if (plan.snapshots) await checkCompacted(cluster);
   await leaseWithEach(cluster, plan.drifts, plan.place);

@@ -66,10 +66,11 @@ export async function playOutages(cluster: Cluster, plan: OutagePlan): Promise<v
     if (cluster.size < 3 && WITH_A_MINORITY.has(name)) continue;
     noteScales(cluster.world, { [name]: plan[name] });
     await STEPS[name](cluster, plan, checkCommands);
-    recover(cluster);
+    await cluster.quiet();
     if (LEAVE_TRACES.has(name)) await checkCommands();
     if (name === 'elections') await checkLeaks();
   }
+  await cluster.quietInStages();
   await checkLeaks();
   await checkCompacted(cluster);
   const { witnessMs, place } = plan;

@@ -155,6 +155,7 @@ class SizeSteps {
   }
 
   async settle(): Promise<void> {
+    await this.#cluster.quietInStages({ withinMs: this.#withinMs });
     await this.#commit('all have it');
     await checkIdle(this.#cluster);
   }

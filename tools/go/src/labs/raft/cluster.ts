@@ -35,6 +35,11 @@ export class CourseCluster extends Cluster {
     }
   }
 
+  /** MIT's tests have no quiet period, so a test with one of their names has none here. */
+  override async quietInStages(...options: Parameters<Cluster['quietInStages']>): Promise<void> {
+    if (this.#run().isLenient?.() === true) await super.quietInStages(...options);
+  }
+
   override stateBytes(node: NodeId): number {
     return savedBytes(this.#run().servers.get(node), 'state');
   }

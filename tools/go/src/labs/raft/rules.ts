@@ -37,7 +37,7 @@ const listed = rulesFrom('raft', [
     use: 'safety',
     needs: 'commit',
     tests: `B/outdated-candidate B/latency B/slow-replies B/same-length B/lost-request B/partition-worlds
-      B/stale-tail B/late-request B/repair-point B/commit-worlds scenario/agreement`,
+      B/stale-tail B/late-request B/repair-point B/commit-worlds B/quiet-worlds scenario/agreement`,
   },
   {
     use: 'safety',
@@ -48,14 +48,15 @@ const listed = rulesFrom('raft', [
       E/later-term E/last-entry E/late-answers E/replaced-end E/sent-again E/swarm E/write-costs E/prompt E/busy-costs
       E/worlds E/succession-worlds E/disk-worlds E/repair-worlds search/repair-worlds search/worlds
       search/succession-worlds search/disk-worlds search/events C/overlapping-writes E/single-fault-worlds
-      E/round-worlds C/vote-after-term C/slow-disk C/learned-term C/kept-term E/leads-twice C/minority-entry`,
+      E/round-worlds C/vote-after-term C/slow-disk C/learned-term C/kept-term E/leads-twice C/minority-entry
+      C/quiet-worlds`,
   },
   {
     use: 'safety',
     needs: 'snapshot',
     tests: `E/snapshot-in-pieces E/late-snapshots E/old-snapshot E/snapshot-worlds
       E/uneven-snapshot-worlds E/snapshot-fault-worlds search/snapshot-worlds scenario/snapshot-installation
-      E/snapshot-round-worlds E/overtaken-snapshot`,
+      E/snapshot-round-worlds E/overtaken-snapshot D/quiet-worlds`,
   },
   {
     use: 'skipped',
