@@ -84,6 +84,10 @@ const ENDINGS: Readonly<Record<Ending, (scene: Scene) => Promise<void>>> = {
   },
 };
 
+function hasSnapshots({ world }: Cluster): boolean {
+  return world.settings['snapshots'] === true;
+}
+
 /** Ends a service's stall. */
 function hurry(cluster: Cluster, node: NodeId): Promise<void> {
   return cluster.world.invoke(node, 'the service goes on', ({ service }) => service.hurry());
@@ -99,6 +103,7 @@ async function depose(cluster: Cluster, leader: NodeId, rival: NodeId): Promise<
 
 /** Each server must deliver its stored snapshot, although the next leader may have nothing to commit. */
 async function restartAll(cluster: Cluster, nodes: readonly NodeId[]): Promise<void> {
+  if (hasSnapshots(cluster)) await commitMissed(cluster, { missed: 1, snapshot: 'at the end' });
   await cluster.sleep(WRITTEN_MS);
   const stored = nodes.map((node) => [node, cluster.world.driver(node)?.service.snapshotIndex ?? 0] as const);
   cluster.crash(...nodes);
@@ -160,7 +165,10 @@ async function leave(cluster: Cluster, { former, absence, obstacle }: CatchUpRou
 }
 
 /** Commits the round's commands. With snapshots, adds some until the leader has discarded the first one. */
-async function commitMissed(cluster: Cluster, { missed, snapshot }: CatchUpRound): Promise<void> {
+async function commitMissed(
+  cluster: Cluster,
+  { missed, snapshot }: Pick<CatchUpRound, 'missed' | 'snapshot'>,
+): Promise<void> {
   const first = await cluster.agree('missed'.padEnd(LARGE_BYTES, '.'));
   let last = first + missed - 1;
   if (snapshot !== 'none') {
@@ -208,8 +216,7 @@ async function play(cluster: Cluster, rounds: readonly QuietRound[]): Promise<vo
   }
   await cluster.agree('last');
   // Code that ignores snapshots can't get them wrong, so it must show that it uses them.
-  if (cluster.world.settings['snapshots'] === true && !hasRestoredSnapshot(cluster))
-    await demandSnapshot(cluster);
+  if (hasSnapshots(cluster) && !hasRestoredSnapshot(cluster)) await demandSnapshot(cluster);
 }
 
 /** How each `about` ends. */
