@@ -8,9 +8,9 @@ export interface Shared extends Pick<Test<Cluster>, 'settings' | 'situations' | 
   readonly from: string;
   /** The last segment of its id here. The default is the same as in the Raft lab. */
   readonly name?: string;
-  readonly title?: string;
-  /** The test's purpose, without any mention of Raft. Like the title, it defaults to the Raft lab's. */
-  readonly about?: string;
+  readonly title: string;
+  /** The test's purpose, without any mention of Raft. */
+  readonly about: string;
   readonly points: number;
 }
 

@@ -92,11 +92,20 @@ export const commitWorlds: Shared = {
   points: 0,
 };
 
-/** These tests' descriptions don't mention Raft. Part B has restarts here, but none in the middle of a write. */
-export const quietWorlds = {
+const QUIET =
+  'Then no more commands arrive, and a minority may stay away. The leader must still commit what it has ' +
+  'accepted, and every connected server must apply as much as the leader.';
+
+/** The tests that end each round with a quiet period. */
+export const quietWorlds: Readonly<Record<'B' | 'C' | 'D', Shared>> = {
   B: {
     from: 'raft/B/quiet-worlds',
+    title: 'Servers catch up without a new command',
+    about:
+      'In each round, messages get lost, a service is busy, servers restart, or a server returns after the ' +
+      `leader has changed. ${QUIET}`,
     points: 1,
+    // Part B teaches restarts here, but none in the middle of a write.
     plan: (draw) =>
       drawQuietRounds(draw, {
         ...REPLICATION,
@@ -104,6 +113,16 @@ export const quietWorlds = {
         absences: ['cut', 'down'],
       }),
   },
-  C: { from: 'raft/C/quiet-worlds', points: 1 },
-  D: { from: 'raft/D/quiet-worlds', points: 1 },
-} satisfies Record<string, Shared>;
+  C: {
+    from: 'raft/C/quiet-worlds',
+    title: 'Servers recover from restarts without a new command',
+    about: `In each round, a write finishes late, or servers restart while they store commands or catch up. ${QUIET}`,
+    points: 1,
+  },
+  D: {
+    from: 'raft/D/quiet-worlds',
+    title: 'Snapshots arrive without a new command',
+    about: `In most rounds, a server returns and needs a snapshot, which may cover the whole log. ${QUIET}`,
+    points: 1,
+  },
+};

@@ -222,7 +222,7 @@ async function play(cluster: Cluster, rounds: readonly QuietRound[]): Promise<vo
 /** How each `about` ends. */
 const DEMAND =
   'Then no more commands arrive, and a minority may stay away. The leader must still commit what it has ' +
-  'accepted, and every connected server must apply as much as the leader.';
+  'accepted, and every connected server must apply as much as the leader (Raft §5.3; Figure 2).';
 
 function quietTest(part: string, taught: Taught, title: string, events: string): Test<Cluster> {
   return defineGeneralTest<Cluster, QuietRound[]>({
