@@ -116,7 +116,7 @@ export function leadTo(
   { node }: ServerProgress,
   index: number,
   command: Command | undefined,
-): Omit<LogStall, 'sinceMs'> {
+): Pick<LogStall, 'kind' | 'waiting' | 'behind'> {
   return {
     kind: 'stall',
     waiting: [node],
