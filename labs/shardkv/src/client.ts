@@ -1,12 +1,13 @@
 import type { Host, NodeId, ShardKvImplementation } from '@lockstep/api';
 import { transactions } from '@lockstep/linearizability';
 import type { TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { ClientMachine, Recorder } from '@lockstep/test-harness/services';
-import { RecordedAdministrator } from './recorded-administrator.ts';
+import { describe, RecordedAdministrator } from './recorded-administrator.ts';
 import { RecordedShardClerk } from './recorded-shard-clerk.ts';
 import { STORE_SCOPE } from './scopes.ts';
-import type { ShardSeen } from './seen.ts';
+import type { Administration, Asked, ShardSeen, Told } from './seen.ts';
 
 /** One boot of a client or administrator machine. It records every operation. */
 export class Client extends ClientMachine {
@@ -15,6 +16,8 @@ export class Client extends ClientMachine {
   readonly #controllers: readonly NodeId[];
   readonly #scope: Host;
   readonly #recorder: Recorder<TransactionsInput, TransactionsOutput>;
+  /** The administrators' pending operations, by id. */
+  readonly #administrations = new Map<string, Administration>();
   #made = 0;
 
   /** @param controllers the controller servers that this machine uses by default. */
@@ -46,6 +49,12 @@ export class Client extends ClientMachine {
     return [...this.#recorder.open.values()];
   }
 
+  /** Describes a pending operation of a clerk or an administrator, if there is one. */
+  get awaited(): string | Sentence | undefined {
+    const [administration] = this.#administrations.values();
+    return administration === undefined ? this.#recorder.awaited : describe(administration);
+  }
+
   /** Creates another clerk on this machine. */
   makeClerk(controllers: readonly NodeId[] = this.#controllers): RecordedShardClerk {
     const name = this.#name();
@@ -56,7 +65,11 @@ export class Client extends ClientMachine {
   /** Creates another administrator on this machine. */
   makeAdministrator(controllers: readonly NodeId[] = this.#controllers): RecordedAdministrator {
     const administrator = this.#implementation.administrator(this.#scope, [...controllers]);
-    const observe = (seen: ShardSeen): void => this.#context.observe(seen);
+    const observe = (seen: Asked | Told): void => {
+      if (seen.kind === 'asked') this.#administrations.set(seen.id, seen.input);
+      else this.#administrations.delete(seen.id);
+      this.#context.observe(seen);
+    };
     return new RecordedAdministrator(administrator, this.#name(), controllers[0] ?? '', observe);
   }
 

@@ -1,5 +1,6 @@
 import { shardOf, type NodeId, type ShardClerk, type ShardConfiguration } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
+import { labrpc, type NetworkModel } from '@lockstep/test-harness/faults';
 import { crashAtWork, mend, nodeAt, ScriptClerk, StoreCluster } from '@lockstep/test-harness/services';
 import type {
   Begun as BegunOn,
@@ -8,11 +9,12 @@ import type {
   RaftBelow,
   Task as TaskOf,
 } from '@lockstep/test-harness/services';
-import type { ScriptWorld } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, Undone } from '@lockstep/test-harness/suite';
 import { configurationsIn } from './configurations.ts';
 import { Server } from './boot.ts';
 import type { Driver } from './boot.ts';
 import { Client } from './client.ts';
+import { misplacedValue, type LargeValues } from './large-values.ts';
 import * as N from './numbers.ts';
 import type { RecordedAdministrator } from './recorded-administrator.ts';
 import { topologyOf } from './settings.ts';
@@ -35,9 +37,15 @@ export class Cluster extends StoreCluster<Driver, Client> {
   #leastWaitMs = 0;
   /** The latest join or leave. */
   #membershipChange: Promise<void> | undefined;
+  /** A quiet period lasts until Raft's state is within this many bytes on every server. */
+  quietLogLimit: number | undefined;
+  /** If set, a quiet period lasts until only the owners of these shards store them. */
+  largeValues: LargeValues | undefined;
 
   constructor(world: ScriptWorld<Driver>) {
     super(world, (driver) => driver instanceof Client);
+    const { maxLogBytes = 0 }: ShardSettings = world.settings;
+    if (maxLogBytes >= N.SMALLEST_JUDGED_LOG) this.quietLogLimit = N.LOG_FACTOR * maxLogBytes;
   }
 
   /** The machines by role, derived from their names. */
@@ -223,6 +231,44 @@ export class Cluster extends StoreCluster<Driver, Client> {
   get servers(): readonly NodeId[] {
     const { controllers, otherControllers, groups } = this.machines;
     return [...controllers, ...otherControllers, ...groups.flatMap(({ servers }) => servers)];
+  }
+
+  // Quiet periods.
+
+  /** Picks a minority of each group, and of the controller. */
+  override drawMinority(among?: readonly NodeId[]): NodeId[] {
+    if (among !== undefined) return super.drawMinority(among);
+    return this.#raftGroups.flatMap((servers) => super.drawMinority(servers));
+  }
+
+  /** Locks and small shards don't show from outside. A script finds those with a read after the quiet period. */
+  protected override undone(present: readonly NodeId[]): Undone | undefined {
+    const { quietLogLimit, largeValues } = this;
+    for (const all of this.#raftGroups) {
+      const servers = all.filter((server) => present.includes(server));
+      if (2 * servers.length <= all.length) continue;
+      if (this.leader(servers) === undefined)
+        return { what: say('undone/leader', { servers }), actors: servers };
+      const log = quietLogLimit === undefined ? undefined : this.oversizedLog(servers, quietLogLimit);
+      if (log !== undefined) return log;
+    }
+    const operation = this.unansweredOperation(present, (machine) => machine.awaited);
+    return operation ?? (largeValues && misplacedValue(this, present, largeValues));
+  }
+
+  protected override get recoveryMs(): number {
+    return N.BACKLOG_MS;
+  }
+
+  /** Only part D demands progress while calls to a server hang. */
+  protected override quietNetwork(): NetworkModel {
+    return labrpc();
+  }
+
+  /** The servers of each controller and each group. */
+  get #raftGroups(): (readonly NodeId[])[] {
+    const { controllers, otherControllers, groups } = this.machines;
+    return [controllers, otherControllers, ...groups.map(({ servers }) => servers)];
   }
 
   // Leaders.

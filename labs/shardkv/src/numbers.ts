@@ -21,6 +21,8 @@ export const ELECTION_MS = 1000;
 export const QUIET_MS = 1000;
 /** The log size at which servers should take a snapshot. */
 export const LOG_BYTES = 1000;
+/** With a smaller `maxLogBytes`, Raft's own state would exceed the limit on the log. */
+export const SMALLEST_JUDGED_LOG = 250;
 /** Forces a snapshot after each entry, so the disk holds exactly the group's state. */
 export const AT_ONCE = 1;
 /**

@@ -69,7 +69,8 @@ export class RecordedAdministrator implements ShardAdministrator {
   }
 }
 
-function describe(input: Administration): string {
+/** Returns an operation as a report shows it. */
+export function describe(input: Administration): string {
   switch (input.op) {
     case 'join':
       return `join(${Object.keys(input.groups).join(' ')})`;

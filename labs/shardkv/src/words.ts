@@ -45,6 +45,29 @@ const ENGLISH = {
     '{client} finished operations on other groups only once it could reach the controller again. It already knew ',
     'where those shards were. An operation that waits for the controller must not hold up the others.',
   ],
+  // Quiet periods.
+  'undone/leader': 'none of {servers, } has become leader',
+  'undone/handover': [
+    "group {group} still doesn't have all of shards {shards, }, which it owns in configuration {number}. The ",
+    'data is still in group {holder}',
+  ],
+  'undone/deletion': [
+    '{server} still stores {bytes} bytes, including a shard that group {group} no longer owns in configuration ',
+    '{number}. The new owner has that shard, so the old copy must be deleted',
+  ],
+  'recovery/probe': '{what}{advice}',
+  'probe/not handed over': [
+    'After {seconds} s without faults or requests, the handover of shards {shards, } for configuration {number} ',
+    "wasn't over. The test then partitioned the groups from each other, and the new owner couldn't serve both shards.",
+  ],
+  'probe/blocked': [
+    "After the faults had ended, a client read only group {group}'s keys, and got no answer for {seconds} s. The ",
+    'other groups must finish their handovers and transactions without a request.',
+  ],
+  'idle leader': [
+    " {leader} has submitted nothing since its election, so it can't commit the entries of earlier terms. A new ",
+    'leader must submit a no-op.',
+  ],
   told: 'gets an answer ({what})',
   // Answers that the contract forbids.
   'no number': '{operation}() returned {given}; expected a configuration number, an integer from 1',

@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../quiet/tests.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { clockWorlds, movingWorlds, questionWorlds } from '../worlds/tests.ts';
 import { deposedOwner } from './deposed-owner.ts';
@@ -71,5 +72,6 @@ export const partB = definePart<Cluster>({
     ...scaleWorlds.B,
     questionWorlds.retry,
     questionWorlds.unassigned,
+    quietWorlds.B,
   ],
 });

@@ -16,7 +16,7 @@ export const deletion = defineTest<Cluster>({
   about:
     'Shards with a total of 7,200 bytes move from group to group. Soon after each move, only the new ' +
     "owner's servers may have a shard on disk.",
-  points: 6.75,
+  points: 5.75,
   servers: 3,
   course: ['TestChallenge1Delete', 'TestDeleteBasic5A'],
   network: reliable,

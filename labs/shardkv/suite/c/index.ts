@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../quiet/tests.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { deadHeir } from './dead-heir.ts';
 import { deletion } from './deletion.ts';
@@ -29,5 +30,6 @@ export const partC = definePart<Cluster>({
     idleCalls,
     waitingCalls,
     ...scaleWorlds.C,
+    quietWorlds.C,
   ],
 });

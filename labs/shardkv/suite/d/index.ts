@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../quiet/tests.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { minorityWorlds } from '../worlds/minority.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
@@ -26,5 +27,6 @@ export const partD = definePart<Cluster>({
     singleFaultWorlds.D,
     ...scaleWorlds.D,
     minorityWorlds,
+    quietWorlds.D,
   ],
 });

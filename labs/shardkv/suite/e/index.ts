@@ -1,5 +1,6 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { quietWorlds } from '../quiet/tests.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import { pairWorlds } from '../worlds/pairs.ts';
 import { parkedWorlds, rejectionWorlds } from '../worlds/parked.ts';
@@ -77,5 +78,6 @@ export const partE = definePart<Cluster>({
     singleFaultWorlds.E,
     ...scaleWorlds.E,
     questionWorlds.recovery,
+    quietWorlds.E,
   ],
 });

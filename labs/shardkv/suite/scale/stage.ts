@@ -4,7 +4,13 @@ import { compose, disk, limitedBandwidth, promptDisk } from '@lockstep/test-harn
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { noteScales } from '@lockstep/test-harness/services';
 import type { Begun, Cluster, Task } from '../../src/cluster.ts';
-import { ELECTION_MS, IDLE_MS, SLOWEST_CONTROLLER_MS, WINDOW_MS } from '../../src/numbers.ts';
+import {
+  ELECTION_MS,
+  IDLE_MS,
+  SLOWEST_CONTROLLER_MS,
+  SMALLEST_JUDGED_LOG,
+  WINDOW_MS,
+} from '../../src/numbers.ts';
 import {
   BACKLOG_MS,
   CALLS_AT_REST,
@@ -16,6 +22,7 @@ import {
   TRANSACTIONS_MS,
 } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
+import { recover } from '../shared/quiet.ts';
 import type { PartId } from '../shared/rules.ts';
 import { callRates, endsWithin, pauseAll } from '../shared/steps.ts';
 import { SCALES, slownessOf } from './plan.ts';
@@ -31,8 +38,6 @@ const WIDTH = 32;
 const SLOW_HOPS = 16;
 /** How often the script checks whether a task has finished, if links and disks are fast. */
 const POLL_MS = 8;
-/** A smaller limit would be exceeded by Raft's own state. */
-const SMALLEST_JUDGED_LOG = 250;
 /** The length of a short first measurement of the idle servers' calls. */
 const GLIMPSE_MS = 500;
 
@@ -65,7 +70,18 @@ export class Stage {
     const scales = Object.entries(step).filter(([name]) => name in SCALES);
     noteScales(cluster.world, Object.fromEntries(scales), SCALES);
     cluster.pollEvery(this.#pollMs);
-    const { diskMs } = step;
+    this.#useHardware();
+  }
+
+  /** Has a quiet period, which makes links and disks fast. Then returns to the step's speeds. */
+  async recover(keys?: readonly string[]): Promise<void> {
+    await recover(this.cluster, { ...(keys && { keys }), withinMs: this.limitMs({ baseMs: BACKLOG_MS }) });
+    this.#useHardware();
+  }
+
+  #useHardware(): void {
+    const { cluster } = this;
+    const { diskMs } = this.step;
     for (const server of cluster.servers)
       cluster.world.useDisk(server, diskMs === 0 ? promptDisk() : disk({ writeMs: [diskMs * 0.8, diskMs] }));
     this.useNetwork();

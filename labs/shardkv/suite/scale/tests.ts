@@ -193,11 +193,11 @@ const TRANSACTION_COSTS: ScaleTest = {
 /** The general tests that draw sizes, counts and durations, by part. */
 export const scaleWorlds = {
   A: [scaleTest('shardkv/A/scale-worlds', 2, CONTROLLER)],
-  B: [scaleTest('shardkv/B/scale-worlds', 3, SIZES)],
+  B: [scaleTest('shardkv/B/scale-worlds', 2, SIZES)],
   C: [scaleTest('shardkv/C/scale-worlds', 1, COSTS)],
   D: [scaleTest('shardkv/D/scale-worlds', 1, DURATIONS)],
   E: [
-    scaleTest('shardkv/E/scale-worlds', 4, TRANSACTIONS),
+    scaleTest('shardkv/E/scale-worlds', 3, TRANSACTIONS),
     scaleTest('shardkv/E/scale-costs', 1, TRANSACTION_COSTS),
   ],
 };

@@ -7,6 +7,7 @@ import { ONE_OF_EACH } from '../../src/keys.ts';
 import { LOG_BYTES } from '../../src/numbers.ts';
 import { beginLoads, drawSeeds, readAll } from '../../src/tasks.ts';
 import { BACKLOG_MS, LOSSY_MS } from './limits.ts';
+import { recover } from './quiet.ts';
 
 /** The groups that are members at each stage. The first stage is set up before the clients start. */
 const STAGES: readonly (readonly number[])[] = [[1], [1, 2, 3], [2, 3], [1, 2], [3]];
@@ -41,6 +42,8 @@ interface Row {
   readonly maxPauseMs: number;
   /** If true, clients and administrators restart between the stages. */
   readonly restartsClients?: boolean;
+  /** If true, a quiet period comes before the last reads. */
+  readonly hasQuietPeriod?: boolean;
 }
 
 /** Creates a test in which clients use all shards while groups join and leave. */
@@ -51,7 +54,7 @@ export function stormTest({
   maxPauseMs,
   ...row
 }: Row): Test<Cluster> {
-  const { lost, restartsClients = false, ...rest } = row;
+  const { lost, restartsClients = false, hasQuietPeriod = false, ...rest } = row;
   const faults = [
     ...(lost === undefined ? [] : [lost]),
     ...(isCrashing ? ['Whole groups lose power in the middle of their work. '] : []),
@@ -84,6 +87,7 @@ export function stormTest({
       }
       await cluster.stop();
       await cluster.ended(begun, 'all groups were up', BACKLOG_MS);
+      if (hasQuietPeriod) await recover(cluster);
       await cluster.run(cluster.client(0), 'a last look', readAll(ONE_OF_EACH), BACKLOG_MS);
       if (isCompacted) cluster.boundLogs();
     },

@@ -6,6 +6,7 @@ import { keyOf } from '../../src/keys.ts';
 import { Kept, readAll } from '../../src/tasks.ts';
 import { DEGRADED_MS, LEADER_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
+import { recover } from '../shared/quiet.ts';
 
 /** A new clerk may start at any server, so it takes many to try each start. */
 const NEW_CLERKS = 10;
@@ -42,6 +43,7 @@ export const minorityWorlds = defineGeneralTest<Cluster, number[]>({
       cluster.heal();
       await cluster.sleep(LEADER_MS);
     }
+    await recover(cluster);
     await cluster.run(cluster.client(0), 'a last look', readAll());
   },
 });

@@ -7,6 +7,7 @@ import type { Cluster, Task } from '../../src/cluster.ts';
 import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
 import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
+import { recover } from '../shared/quiet.ts';
 import { PATIENT_MS } from '../shared/settings.ts';
 
 /** The longest delay of a message. The shortest is 1 ms. */
@@ -74,5 +75,6 @@ export const pairWorlds = defineGeneralTest<Cluster, number>({
       run: (what, task: Task) => cluster.run(cluster.client(0), what, task, TRANSACTIONS_MS),
     });
     if (hasMet) cluster.reached(PAIRS_MET);
+    await recover(cluster, { keys: pairs.flatMap(({ key, other }) => [key, other]) });
   },
 });

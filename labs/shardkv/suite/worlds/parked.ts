@@ -10,6 +10,7 @@ import { say } from '../../src/words.ts';
 import { all } from '../shared/across-groups.ts';
 import { BACKLOG_MS, PER_CONFIGURATION_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
+import { recover } from '../shared/quiet.ts';
 import { PATIENT_MS } from '../shared/settings.ts';
 import { drawRejection, drawStory, inOrder, type Operation, type Story } from './stories.ts';
 
@@ -61,13 +62,14 @@ const PARKED = 'a transaction was unfinished while its keys were probed';
 class Parking {
   readonly #cluster: Cluster;
   readonly #clerks = new Map<Client, ShardClerk>();
-  #keys = 0;
+  readonly #keys: string[] = [];
+  #lastNumber = 0;
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
   }
 
-  async play(round: Round, drawOne: typeof drawStory): Promise<void> {
+  async play(round: Round, drawOne: typeof drawStory, isLast: boolean): Promise<void> {
     const cluster = this.#cluster;
     const { draw } = cluster;
     const { servers } = cluster.group(round.subject === 'moves nearby' ? NEARBY : HOME);
@@ -101,6 +103,7 @@ class Parking {
     if (!cluster.isOver(parked)) cluster.reached(PARKED);
     cluster.network.heal();
     await this.#finish(Promise.resolve(parked), ...probing);
+    if (isLast) await recover(cluster, { keys: this.#keys, withinMs: BACKLOG_MS + TRANSACTIONS_MS });
     await this.#all(1, stories, 'check');
   }
 
@@ -174,9 +177,11 @@ class Parking {
   /** Returns a new key in one of these shards. */
   #key(shards: readonly number[]): string {
     const shard = this.#cluster.draw.pick(shards);
-    do this.#keys++;
-    while (shardOf(`p${this.#keys}`) !== shard);
-    return `p${this.#keys}`;
+    do this.#lastNumber++;
+    while (shardOf(`p${this.#lastNumber}`) !== shard);
+    const key = `p${this.#lastNumber}`;
+    this.#keys.push(key);
+    return key;
   }
 }
 
@@ -206,7 +211,7 @@ async function play(cluster: Cluster, rounds: readonly Round[], drawOne: typeof 
   const parking = new Parking(cluster);
   cluster.pollEvery(5);
   await cluster.join(...GROUPS);
-  for (const round of rounds) await parking.play(round, drawOne);
+  for (const round of rounds) await parking.play(round, drawOne, round === rounds.at(-1));
 }
 
 /** Tests half-finished transactions together with each other feature of the store. */

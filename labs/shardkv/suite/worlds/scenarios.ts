@@ -8,6 +8,7 @@ import type { Begun, Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
 import { DEGRADED_MS, SETTLE_MS } from '../shared/limits.ts';
+import { recover } from '../shared/quiet.ts';
 
 /*
  * Tiny tests for exploration: one shard is handed over, or one transaction spans two groups. Each message may be
@@ -63,6 +64,7 @@ async function explored(cluster: Cluster, plan: ScenarioPlan, body: () => Promis
   // Let the last messages of crashed machines arrive.
   await cluster.sleep(ELECTION_MS);
   await cluster.run(cluster.administrator(1), 'groups join at the latest now', arrange(cluster));
+  await recover(cluster, { keys: KEYS });
   await cluster.run(cluster.client(1), 'a last look', lookAndAppend(cluster), DEGRADED_MS);
 }
 

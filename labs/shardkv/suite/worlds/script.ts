@@ -7,6 +7,7 @@ import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
 import { history, onPaper } from '../../src/on-paper.ts';
 import { beginLoads, Kept, readAll } from '../../src/tasks.ts';
 import { BACKLOG_MS, PER_CONFIGURATION_MS } from '../shared/limits.ts';
+import { recover } from '../shared/quiet.ts';
 import { checkRepaired } from './after-repair.ts';
 import type { Run } from './after-repair.ts';
 import { repair, trouble } from './faults.ts';
@@ -52,6 +53,10 @@ function keysOf({ keys }: Plan['world']): string[] {
   return keys === ALL_SHARDS.length ? [...plain, ...ODD_KEYS] : plain;
 }
 
+function allKeysOf({ world, rounds }: Plan): string[] {
+  return [...keysOf(world), ...rounds.flatMap((_, round) => crowdKeys(round))];
+}
+
 async function beginLoad(cluster: Cluster, { world, seeds }: Plan, load: Load): Promise<Begun[]> {
   if (load === 'changes') return [];
   const { hasReaders, width, visits } = world;
@@ -84,9 +89,8 @@ export async function play(cluster: Cluster, plan: Plan, { load, part }: Length)
 /** Like {@link play}, but only reads the result, so it adds no faults and measures no costs. */
 export async function playAndLook(cluster: Cluster, plan: Plan, load: Load): Promise<void> {
   const { backlogMs } = await playFaults(cluster, plan, load);
-  const keys = [...keysOf(plan.world), ...plan.rounds.flatMap((_, round) => crowdKeys(round))];
   if (load === 'changes') await cluster.administer('a look at all configurations', history);
-  else await cluster.run(cluster.client(0), 'a look at everything', readAll(keys), backlogMs);
+  else await cluster.run(cluster.client(0), 'a look at everything', readAll(allKeysOf(plan)), backlogMs);
 }
 
 async function playFaults(
@@ -126,5 +130,6 @@ async function playFaults(
   // A group that has waited for another one since the start may have missed every configuration.
   const backlogMs = BACKLOG_MS + (load === 'changes' ? 0 : configurations * PER_CONFIGURATION_MS);
   await cluster.ended(begun, 'all faults had been healed', backlogMs);
+  await recover(cluster, { keys: allKeysOf(plan), withinMs: backlogMs });
   return { kept, backlogMs };
 }

@@ -10,6 +10,7 @@ import { shardsOf } from '../../src/served.ts';
 import { Kept, readAll } from '../../src/tasks.ts';
 import { DELETION_MS, PER_CONFIGURATION_MS, SETTLE_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
+import { recover } from '../shared/quiet.ts';
 import { PATIENT_MS } from '../shared/settings.ts';
 import { boundIdleCalls } from '../shared/steps.ts';
 
@@ -125,6 +126,7 @@ async function checkRefusals(cluster: Cluster, shard: number, owner: number): Pr
   await cluster.move(shard, 3 - owner);
   await boundIdleCalls(cluster, 'calls per second by an idle server');
   cluster.network.heal();
+  await recover(cluster, { keys: [keyOf(shard)] });
   await cluster.run(cluster.client(0), 'a look', readAll([keyOf(shard)]));
 }
 
@@ -175,6 +177,7 @@ async function transactions(cluster: Cluster): Promise<void> {
   await aim(cluster, 20, POLL_MS, () => episode(-1));
   await aim(cluster, 4, POLL_MS, () => episode(stale));
   await abandonAfterMoves(cluster, keys, look);
+  await recover(cluster, { keys });
 }
 
 /** A clerk with an outdated configuration begins a transaction, and its machine crashes at one of its messages. */

@@ -80,6 +80,7 @@ export const clockWorlds = withResetClocks({
     isCrashing: true,
     isCompacted: true,
     restartsClients: true,
+    hasQuietPeriod: true,
     maxPauseMs: 600,
   }),
   disk: () => disk({ writeMs: [2, 20], order: 'reordered' }),
@@ -94,7 +95,7 @@ export const longWorlds = worldsTest({
   finales: 1,
   load: 'operations',
   skipped: 200,
-  points: 4,
+  points: 3,
   course: ['TestConcurrentReliable5C', 'TestAcquireLockConcurrentUnreliable5C'],
 });
 

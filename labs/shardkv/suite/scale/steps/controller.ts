@@ -56,6 +56,7 @@ async function playStep(stage: Stage): Promise<void> {
   await outage(stage, unanswered);
   cluster.world.resume(unanswered);
   await cluster.ended([retrying], 'the controller was back', stage.limitMs({ operations: inFlight }));
+  await stage.recover();
   await stage.run(busy, 'queries of old configurations', 50, (machine) =>
     lookBack(machine.makeAdministrator()),
   );

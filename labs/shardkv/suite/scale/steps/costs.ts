@@ -242,6 +242,7 @@ async function checkDeletion(stage: Stage): Promise<void> {
     await cluster.sleep(DELETION_MS);
     return Math.max(...servers.map((server) => cluster.world.diskBytes(server)));
   });
+  await stage.recover();
   await cluster.run(client, 'a look at the last writes', readAll(written.slice(-3)));
   cluster.world.bound('bytes on a server with no shards', bytes, {
     atMost: EMPTY_BYTES,

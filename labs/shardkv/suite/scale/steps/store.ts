@@ -73,6 +73,7 @@ async function playStep(stage: Stage, owners: Owners): Promise<number> {
   cluster.world.resume(unanswered);
   const baseMs = stage.recoveryMs;
   await cluster.ended([retrying], 'all groups were up', stage.limitMs({ operations: inFlight, baseMs }));
+  await stage.recover();
   const keys = [...retried, ...written];
   await stage.run(client, 'a look at everything', keys.length, async (machine) => {
     const clerk = machine.makeClerk();
