@@ -1,16 +1,14 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { keyOf } from '../../src/keys.ts';
 import { appendToAll, readAll } from '../../src/tasks.ts';
-import { AFTER_HANDOVER_MS, CALLS_AT_REST, PER_CONFIGURATION_MS } from '../shared/limits.ts';
+import { boundHandovers, timeHandovers } from '../shared/handover-time.ts';
+import { CALLS_AT_REST } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { boundIdleCalls } from '../shared/steps.ts';
 
 /** With fewer such groups, a separate budget for each would stay within the limit. */
 const LEADERLESS = [2, 3, 4, 5];
 const MOVES = 15;
-/** Each move comes this much later than the last, so that the moves fall at different points between two polls. */
-const SHIFT_MS = 7;
 
 /** Lets groups join that can't elect a leader. Unlike a crashed server, each of theirs rejects a call at once. */
 async function boundCallsWithoutLeaders(cluster: Cluster): Promise<void> {
@@ -23,21 +21,6 @@ async function boundCallsWithoutLeaders(cluster: Cluster): Promise<void> {
   await boundIdleCalls(cluster, 'calls per second while a group is down');
   cluster.network.heal();
   await cluster.run(cluster.client(0), 'a look at all shards', readAll());
-}
-
-/** Passes a shard from group to group, without faults. Each new owner must serve it once the handover's time is up. */
-async function boundHandovers(cluster: Cluster): Promise<void> {
-  const { world, groups } = cluster;
-  let longestMs = 0;
-  for (let move = 0; move < MOVES; move++) {
-    await cluster.sleep(move * SHIFT_MS);
-    await cluster.move(0, 1 + (move % groups.length));
-    await cluster.sleep(PER_CONFIGURATION_MS);
-    const from = world.now;
-    await cluster.run(cluster.client(0), 'a look at the moved shard', readAll([keyOf(0)]));
-    longestMs = Math.max(longestMs, world.now - from);
-  }
-  world.bound('ms per operation after a handover', Math.ceil(longestMs), { atMost: AFTER_HANDOVER_MS });
 }
 
 /** Tests that stalled handovers share one budget of calls, without slowing down the ordinary ones. */
@@ -66,7 +49,7 @@ export const idleCalls = defineTest<Cluster>({
       await cluster.run(client, 'a look at all shards', readAll());
     }
     await boundCallsWithoutLeaders(cluster);
-    await boundHandovers(cluster);
+    boundHandovers(cluster, await timeHandovers(cluster, MOVES));
   },
 });
 

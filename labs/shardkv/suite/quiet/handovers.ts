@@ -9,6 +9,7 @@ import { AT_ONCE } from '../../src/numbers.ts';
 import { STORE_SCOPE } from '../../src/scopes.ts';
 import { appendToAll, readAll } from '../../src/tasks.ts';
 import { say } from '../../src/words.ts';
+import { boundHandovers, timeHandovers } from '../shared/handover-time.ts';
 import { DEGRADED_MS, PER_CONFIGURATION_MS, SETTLE_MS } from '../shared/limits.ts';
 import { failProbe, probe } from '../shared/quiet.ts';
 import {
@@ -37,14 +38,25 @@ const VALUE_BYTES = 6000;
 /** A handover that had to wait for a link is usually over this long after the link is back. */
 const EXCHANGE_MS = 600;
 
-/** Plays the rounds. In the last one, the old owner leaves, so that all its shards move in one configuration. */
-export async function playHandovers(cluster: Cluster, rounds: readonly HandoverRound[]): Promise<void> {
+/**
+ * Plays the rounds. In the last one, the old owner leaves, so that all its shards move in one configuration.
+ *
+ * @param timedMoves how many handovers without faults come first. Their time is judged last, because it's only a cost.
+ */
+export async function playHandovers(
+  cluster: Cluster,
+  rounds: readonly HandoverRound[],
+  timedMoves: number,
+): Promise<void> {
   cluster.pollEvery(10);
   await cluster.join(1, 2, 3);
+  await cluster.run(cluster.client(0), 'a first look', readAll());
+  const longestMs = await timeHandovers(cluster, timedMoves);
   const handovers = new Handovers(cluster, await cluster.configuration());
   await handovers.rehearse();
   for (const round of rounds) await handovers.play(round, round === rounds.at(-1));
   await cluster.run(cluster.client(0), 'a last look', readAll());
+  if (timedMoves > 0) boundHandovers(cluster, longestMs);
 }
 
 class Handovers {

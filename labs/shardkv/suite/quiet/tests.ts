@@ -14,6 +14,9 @@ type Aim = Pick<HandoverRound, 'event' | 'victim'> & Partial<HandoverRound>;
 /** An election can restart work that had stalled, so most rounds keep their leaders. */
 const MINORITY_CHANCE = 0.25;
 
+/** Part B introduces the time limit for a handover without faults, so its test measures a few. */
+const TIMED_MOVES = 4;
+
 /** Returns a round for each event and each side of the handover. */
 function onBothSides(events: readonly LastEvent[], fields: Partial<HandoverRound> = {}): Aim[] {
   return events.flatMap((event): Aim[] => [
@@ -78,12 +81,13 @@ const COMMON = { points: 1, servers: 1, network: reliable, timeLimitMs: PATIENT_
 function handoverTest(
   test: Pick<Test<Cluster>, 'id' | 'title' | 'about' | 'settings'> & { readonly servers?: number },
   aims: readonly Aim[],
+  timedMoves = 0,
 ): Test<Cluster> {
   return defineGeneralTest<Cluster, HandoverRound[]>({
     ...COMMON,
     ...test,
     plan: (draw) => drawHandovers(draw, aims),
-    run: playHandovers,
+    run: (cluster, rounds) => playHandovers(cluster, rounds, timedMoves),
   });
 }
 
@@ -100,6 +104,7 @@ export const quietWorlds = {
       settings: { maxLogBytes: LONG_LOG_BYTES },
     },
     HANDOVERS,
+    TIMED_MOVES,
   ),
   C: handoverTest(
     {

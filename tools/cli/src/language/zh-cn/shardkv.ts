@@ -18,6 +18,23 @@ export const SHARDKV: Translation<typeof ENGLISH> = {
     '只有控制器停机，而客户端已经访问过每个分片。这样的事务必须在没有控制器时也能完成',
   'progress/needs the controller':
     '{client} 直到重新连上控制器，才完成了其他组上的操作，而它早就知道那些分片在哪里。等待控制器的操作不能拖住其他操作。',
+  'undone/leader': '{servers、} 中仍没有一台成为领导者',
+  'undone/handover': '按配置 {number}，分片 {shards、} 属于组 {group}，但它仍未全部收到。数据还在组 {holder}',
+  'undone/deletion': [
+    '{server} 仍存有 {bytes} 字节，其中有一个分片按配置 {number} 已不属于组 {group}。',
+    '迁入方已经有了这个分片，所以必须删除旧拷贝',
+  ],
+  'recovery/probe': '{what}{advice}',
+  'probe/not handed over': [
+    '在没有故障和请求的 {seconds} s 之后，配置 {number} 中分片 {shards、} 的迁移仍未完成。',
+    '测试随后把各组互相隔开，迁入方无法同时为这两个分片提供服务。',
+  ],
+  'probe/blocked': [
+    '故障结束后，一个客户端只读取组 {group} 的键，{seconds} s 都没有得到回复。',
+    '其他组即使收不到请求，也必须完成各自的迁移和事务。',
+  ],
+  'idle leader':
+    '{leader} 当选后没有提交过任何命令，因此之前任期的条目无法提交。新领导者必须提交一个空操作。',
   told: '得到回复（{what}）',
   'no number': '{operation}() 返回了 {given}，应为配置编号（从 1 开始的整数）',
   'no configuration': 'query() 必须返回一个配置：编号、{shards} 个分片各自所属组的 id（数字），以及所有的组',
