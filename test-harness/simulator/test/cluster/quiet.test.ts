@@ -106,6 +106,12 @@ describe('a quiet period', () => {
     expect([verdict.status, quietPeriods]).toEqual(['pass', undefined]);
   });
 
+  it("fails an own test that doesn't await it", async () => {
+    const script = (cluster: Cluster) => cluster.sleep(10).then(() => void cluster.quiet());
+    const { verdict } = await run(Infinity, script, true);
+    expect(verdict).toMatchObject({ message: expect.stringContaining('without waiting') });
+  });
+
   it('fails an own test that acts meanwhile', async () => {
     const { verdict } = await run(Infinity, disturbed, true);
     expect(verdict).toMatchObject({ message: expect.stringContaining('during quiet()') });
