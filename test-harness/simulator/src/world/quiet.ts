@@ -8,13 +8,22 @@ import type { ScriptWorld } from '../suite/types.ts';
 import type { Violation } from '../suite/verdict.ts';
 import { broken, say, textOf } from '../suite/words.ts';
 import type { Cuts } from './cuts.ts';
+import type { ScriptScheduler } from './script.ts';
 import type { World } from './world.ts';
 
 /** Each poll is an event. Most systems need only a few, and a failing one shouldn't get thousands. */
 const POLL_MS = { first: 5, last: 100 };
 
 /** Ends whatever a script has done to a machine, apart from a crash. */
-export function repairMachine(world: World, script: ScriptWorld, id: NodeId, disk = promptDisk()): void {
+export function repairMachine(
+  world: World,
+  script: ScriptWorld,
+  scheduler: ScriptScheduler,
+  id: NodeId,
+  disk = promptDisk(),
+): void {
+  // A quiet period starts here, and sleeps only some microtasks later. By then, a test without `await` has ended.
+  scheduler.begin(world.nowUs);
   const node = world.node(id);
   if (node.isPaused) script.resume(id);
   if (node.slowness !== 1) script.slow(id, 1);

@@ -231,11 +231,7 @@ export function makeScriptWorld(
       throw new ViolationError(violation);
     },
     bound: (name, value, bound) => checkBound(options, name, value, bound),
-    repair: (id, disk) => {
-      // A quiet period starts here, and sleeps only some microtasks later. By then, a test without `await` has ended.
-      scheduler.begin(world.nowUs);
-      repairMachine(world, script, id, disk);
-    },
+    repair: (id, disk) => repairMachine(world, script, scheduler, id, disk),
     quiet: (period) => keepQuiet(world, script, options.cuts, period),
   };
   return script;
