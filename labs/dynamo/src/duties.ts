@@ -138,9 +138,9 @@ export class Duties {
   #missingOwner({ value, key }: Version, holders: readonly NodeId[]): Undone | undefined {
     const [members, copies, latest] = [this.#members, this.#copies, this.#confirmedChange];
     if (holders.filter((server) => members.includes(server)).length >= copies) return undefined;
-    const lack = say('undone copies', { value, key: shortKey(key), holders, copies, members });
-    if (latest === undefined) return { what: lack, actors: holders };
-    const what = say('undone move', { lack, node: latest.node, change: latest.change });
+    const values = { value, key: shortKey(key), holders, copies, members };
+    if (latest === undefined) return { what: say('undone copies', values), actors: holders };
+    const what = say('undone move', { ...values, node: latest.node, change: latest.change });
     return { what, actors: [...new Set([...holders, latest.node])] };
   }
 

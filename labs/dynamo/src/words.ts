@@ -128,20 +128,23 @@ const ENGLISH = {
   ],
   // What a quiet period has left undone.
   'undone replica': "{node}'s disk still lacks {value}, which a client wrote to {key} on {writer}",
-  'undone copies':
-    'the value {value} of {key} is on disk only on {holders, }, but it belongs on {copies} of the members {members, }',
-  'undone move': '{lack}. {node} got those members in change {change}, and every server must learn of it',
+  'undone copies': [
+    "{value} hasn't reached all owners of {key}. It's on disk on {holders, }, and belongs on {copies} of the ",
+    'members {members, }',
+  ],
+  'undone move': [
+    "{value} hasn't moved, although {node} got membership change {change}. That value of {key} is on disk on ",
+    '{holders, }, and now belongs on {copies} of the members {members, }',
+  ],
   'undone handoff': [
-    'the value {value} of {key}, written on {writer}, is still on disk on {holders, }. It belongs on only {copies} ',
-    "of them, so a hint hasn't been deleted",
+    "a hint with {value} hasn't been deleted. That value of {key} was written on {writer}, and is on disk on ",
+    '{holders, }. It belongs on only {copies} of them',
   ],
-  'undone replacement': [
-    'the value {value} of {key} is still on disk on {holders, }, although a client replaced or removed it ',
-    'on {replacer}',
-  ],
+  'undone replacement':
+    '{value} is still on disk on {holders, }. A client replaced or removed that value of {key} on {replacer}',
   'undone cleanup': [
-    "{node}'s disk still holds {bytes} bytes. Clients have removed every key, so the tombstones should be gone, ",
-    'and the limit is {limit}',
+    '{node} still stores tombstones or other data about removed keys. Its disk holds {bytes} bytes, and the limit ',
+    'for an empty store is {limit}',
   ],
   after: '{operation} after reading {seen}',
   confirmed: '{operation}: confirmed',

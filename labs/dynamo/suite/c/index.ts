@@ -3,6 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { backlogWorlds, membershipWorlds, quorumWorlds, scaleWorlds } from '../scale/tests.ts';
 import {
   crashWorlds,
+  earlyQuietWorlds,
   lifeWorlds,
   manyKeys,
   questionWorlds,
@@ -44,6 +45,7 @@ export const partC = definePart<Cluster>({
     transitionWorlds,
     rewriteWorlds,
     quietWorlds.C,
+    earlyQuietWorlds.hints,
     questionWorlds.owner,
   ],
 });

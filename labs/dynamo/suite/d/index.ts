@@ -3,6 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { scaleWorlds } from '../scale/tests.ts';
 import {
   crashWorlds,
+  earlyQuietWorlds,
   lifeWorlds,
   mergeWorlds,
   questionWorlds,
@@ -32,6 +33,7 @@ export const partD = definePart<Cluster>({
     mergeWorlds.D,
     scaleWorlds.D,
     quietWorlds.D,
+    earlyQuietWorlds.set,
     questionWorlds.counter,
   ],
 });

@@ -41,15 +41,21 @@ const ROUND = {
   type: ['counter', 'set', 'register'],
 } as const;
 
-/** One round of a plan. */
-export interface Round extends Omit<Drawn<typeof ROUND>, 'keys' | 'outageMs'> {
+interface Round extends Omit<Drawn<typeof ROUND>, 'keys' | 'outageMs'> {
   readonly event: LastEvent;
   readonly keys: number;
   readonly outageMs: number;
 }
 
+/** A whole run. */
+export interface QuietPlan {
+  readonly options: DynamoSettings;
+  readonly rounds: readonly Round[];
+}
+
 /** Long enough to exhaust a limited number of retries, or to let their pauses grow beyond the deadline. */
 const LONG_OUTAGE_MS = 40_000;
+const SPREAD_MS = 1000;
 const SLOW_LINK_MS = 70;
 const STALLED = disk({ writeMs: [3000, 3000], survival: 0 });
 /** So many keys of a round have names that exceed the limit for an empty disk. Any of their tombstones shows. */
@@ -62,17 +68,20 @@ export function drawQuietRounds(draw: Draw, { events, manyKeys, usesData }: Scop
     { event: 'lost replies', keys: manyKeys },
     { event: 'heal', keys: 1, outageMs: LONG_OUTAGE_MS, replaces: false, hasAbsent: false },
     ...(usesData ? ROUND.type.map((type) => ({ type })) : [{ replaces: true }]),
-    // Each change of members needs a spare server.
+    // The spare servers last for only a few changes of members.
     ...events.map((event) => (event.endsWith('leaves') ? { event, keys: 1, replaces: false } : { event })),
   ];
   const rounds = aims.map((aim): Round => ({ event: 'write', ...drawEach(draw, ROUND), ...aim }));
   return draw.sample(rounds, rounds.length);
 }
 
+type Change = 'create' | 'replace' | 'remove';
+
 /** One change to a round's keys, as an event sees it. */
 interface Scene {
   readonly cluster: Cluster;
   readonly round: Round;
+  readonly change: Change;
   readonly members: readonly NodeId[];
   /** The writer, and as many other members as it needs for a quorum. */
   readonly near: readonly NodeId[];
@@ -82,6 +91,8 @@ interface Scene {
   readonly write: (from?: number, to?: number) => Promise<void>;
   /** Tells one member that `leaver` leaves. Returns that member. */
   readonly dismiss: (leaver: NodeId) => Promise<NodeId>;
+  /** Returns the last spare server, which is reserved for a short stay. */
+  readonly takeVisitor: () => NodeId;
 }
 
 /** Each event makes the change under its own faults. It may return the servers that must stay away at first. */
@@ -142,8 +153,9 @@ const EVENTS = {
     cluster.crash(...near);
     return near;
   },
-  async 'member leaves'({ cluster, members, write, dismiss }: Scene) {
+  async 'member leaves'({ cluster, change, members, write, dismiss }: Scene) {
     await write();
+    if (change !== 'create') return;
     await cluster.quiet();
     await dismiss(byDiskUse(cluster, members).at(-1) ?? '');
   },
@@ -151,8 +163,22 @@ const EVENTS = {
     const leaver = far[0] ?? '';
     cluster.split([leaver]);
     await write();
+    // By then, the tombstones wait only for the leaver.
+    await cluster.sleep(SPREAD_MS);
     await reboot(cluster, [await dismiss(leaver)]);
     await cluster.sleep(round.outageMs);
+  },
+  async 'visitor leaves'({ cluster, change, members, write, takeVisitor }: Scene) {
+    await write();
+    if (change !== 'create') return;
+    // Most servers get the change in which the visitor leaves before the one in which it joins.
+    const [first = '', second = ''] = members;
+    cluster.split([first]);
+    await cluster.world.uncut(async () => {
+      await cluster.setMembers(first, [...members, takeVisitor()], cluster.changes.length + 1);
+      await cluster.setMembers(second, members, cluster.changes.length + 1);
+    });
+    await cluster.sleep(SPREAD_MS);
   },
 } satisfies Record<string, (scene: Scene) => Promise<readonly NodeId[] | void>>;
 
@@ -161,15 +187,14 @@ function byDiskUse({ world }: Cluster, servers: readonly NodeId[]): NodeId[] {
   return servers.toSorted((a, b) => world.diskBytes(a) - world.diskBytes(b));
 }
 
-type Change = 'create' | 'replace' | 'remove';
-
 /** Plays the rounds of a run. */
 export class QuietRounds {
   readonly #cluster: Cluster;
   readonly #scope: Scope;
   readonly #settings: DynamoSettings;
   /** The servers that have never been members. */
-  readonly #spare: NodeId[];
+  readonly #spare: Set<NodeId>;
+  readonly #visitor: NodeId;
   /** The last read of each key. */
   readonly #looks = new Map<string, Look | undefined>();
   #members: readonly NodeId[];
@@ -179,7 +204,8 @@ export class QuietRounds {
     this.#scope = scope;
     this.#settings = cluster.world.settings;
     this.#members = this.#settings.members ?? cluster.servers;
-    this.#spare = cluster.servers.filter((server) => !this.#members.includes(server));
+    this.#spare = new Set(cluster.servers).difference(new Set(this.#members));
+    this.#visitor = cluster.servers.at(-1) ?? '';
   }
 
   async play(rounds: readonly Round[]): Promise<void> {
@@ -210,16 +236,20 @@ export class QuietRounds {
     const write = async (from?: number, to?: number): Promise<void> => {
       await Promise.all(keys.slice(from, to).map((key) => this.#write(writer, key, change, round)));
     };
-    const dismiss = (leaver: NodeId): Promise<NodeId> => this.#dismiss(leaver);
     const changes = cluster.changes.length;
     const away = await EVENTS[round.event]({
       cluster,
       round,
+      change,
       members: this.#members,
       near,
       far,
       write,
-      dismiss,
+      dismiss: (leaver) => this.#dismiss(leaver),
+      takeVisitor: () => {
+        this.#spare.delete(this.#visitor);
+        return this.#visitor;
+      },
     });
     // A server that leaves must be able to reach all others.
     const mayBeAbsent = round.hasAbsent && cluster.changes.length === changes;
@@ -241,7 +271,7 @@ export class QuietRounds {
     const cluster = this.#cluster;
     await cluster.quiet();
     for (const server of cluster.servers)
-      if (!this.#members.includes(server) && !this.#spare.includes(server)) cluster.retire(server);
+      if (!this.#members.includes(server) && !this.#spare.has(server)) cluster.retire(server);
     if (this.#scope.usesData) return;
     await cluster.dropExtraCopies();
     if (change === 'remove' && this.#scope.deletesTombstones)
@@ -272,7 +302,9 @@ export class QuietRounds {
     const cluster = this.#cluster;
     const staying = this.#members.filter((server) => server !== leaver);
     const [informed = ''] = byDiskUse(cluster, staying);
-    this.#members = [...staying, ...this.#spare.splice(0, 1)];
+    const joining = [...this.#spare].filter((server) => server !== this.#visitor).slice(0, 1);
+    for (const server of joining) this.#spare.delete(server);
+    this.#members = [...staying, ...joining];
     await cluster.world.uncut(() => cluster.setMembers(informed, this.#members, cluster.changes.length + 1));
     return informed;
   }

@@ -11,7 +11,7 @@ import { drawLives, Keys, type Lives } from './lives.ts';
 import * as many from './many-keys.ts';
 import { drawMerges, OVERLAP, playMerges, type Merges } from './merges.ts';
 import * as questions from './questions.ts';
-import { drawQuietRounds, QuietRounds, type Round, type Scope } from './quiet.ts';
+import { drawQuietRounds, QuietRounds, type QuietPlan, type Scope } from './quiet.ts';
 import { CONFLICT, drawPlan, networkOf, play, SERVERS } from './storm.ts';
 import type { Plan, Storm } from './storm.ts';
 import * as transitions from './transitions.ts';
@@ -233,11 +233,6 @@ export const lifeWorlds = {
   D: lifeTest('D', 0.25, [...WITH_SPARES, {}, {}]),
 };
 
-interface QuietPlan {
-  readonly options: DynamoSettings;
-  readonly rounds: readonly Round[];
-}
-
 function quietTest(part: string, scope: Scope, options: readonly DynamoSettings[] = [{}]): Test<Cluster> {
   return defineGeneralTest<Cluster, QuietPlan>({
     id: `dynamo/${part}/quiet-worlds`,
@@ -264,10 +259,36 @@ export const quietWorlds = {
   B: quietTest('B', { events: [...WITH_ALL_KEYS, 'late restart'], manyKeys: 30, deletesTombstones: true }),
   C: quietTest(
     'C',
-    { events: [...FAULTS, 'member leaves', 'absent member leaves'], manyKeys: 30, deletesTombstones: true },
+    {
+      events: [...FAULTS, 'member leaves', 'absent member leaves', 'visitor leaves'],
+      manyKeys: 30,
+      deletesTombstones: true,
+    },
     WITH_SPARES.filter(({ copies }) => copies > 1),
   ),
   D: quietTest('D', { events: WITH_ALL_KEYS, manyKeys: 30, usesData: true }),
+};
+
+const { about } = quietWorlds.A;
+const outageMs = [300, 2000];
+
+/** The same for the steps before those tests, limited to what each step has taught. */
+export const earlyQuietWorlds = {
+  hints: limitTest<Cluster, QuietPlan>(quietWorlds.C, {
+    id: 'dynamo/C/hint-worlds',
+    title: 'Handoffs without requests',
+    about,
+    only: {
+      options: WITH_SPARES.filter(({ copies, quorum }) => copies > 1 && quorum === 1),
+      rounds: { length: 3, keys: [4], outageMs, event: ['heal', 'lost replies', ...FAULTS] },
+    },
+  }),
+  set: limitTest<Cluster, QuietPlan>(quietWorlds.D, {
+    id: 'dynamo/D/set-worlds',
+    title: 'Inserts and erases spread without requests',
+    about,
+    only: { rounds: { length: 3, outageMs, type: ['set'], event: ['write', 'heal', 'write during a send'] } },
+  }),
 };
 
 /** See `Lab.searched`. */

@@ -88,13 +88,15 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
   lacks: 'dynamo.ts 的工厂函数返回的对象没有 {method}() 方法',
   'undone replica': '{node} 的磁盘上仍然没有 {value}，这是客户端在 {writer} 上写入 {key} 的值',
   'undone copies':
-    '{key} 的值 {value} 只在 {holders、} 的磁盘上，但它应保存在成员 {members、} 中的 {copies} 台上',
-  'undone move': '{lack}。{node} 在第 {change} 次变更中得到了这份成员名单，每台服务器都必须得知这次变更',
+    '{value} 还没有到达 {key} 的所有归属节点。它在 {holders、} 的磁盘上，但应保存在成员 {members、} 中的 {copies} 台上',
+  'undone move':
+    '{node} 已收到第 {change} 次成员变更，{value} 却没有迁移。{key} 的这个值在 {holders、} 的磁盘上，现在应保存在成员 {members、} 中的 {copies} 台上',
   'undone handoff':
-    '{key} 的值 {value}（在 {writer} 上写入）仍在 {holders、} 的磁盘上。它只应保存在其中 {copies} 台上，可见有代存副本没有删除',
+    '含有 {value} 的代存副本没有删除。{key} 的这个值是在 {writer} 上写入的，现在位于 {holders、} 的磁盘上，但只应保存在其中 {copies} 台上',
   'undone replacement':
-    '{key} 的值 {value} 仍在 {holders、} 的磁盘上，但客户端已经在 {replacer} 上取代或删除了它',
-  'undone cleanup': '{node} 的磁盘上仍有 {bytes} 字节。客户端已经删除了所有键，墓碑应已清除，上限是 {limit}',
+    '{value} 仍在 {holders、} 的磁盘上。客户端已经在 {replacer} 上取代或删除了 {key} 的这个值',
+  'undone cleanup':
+    '{node} 仍保存着墓碑或已删除键的其他数据。它的磁盘上有 {bytes} 字节，而存储为空时的上限是 {limit}',
   after: '{operation}，此前读到 {seen}',
   confirmed: '{operation}：已确认',
   nothing: '无',
