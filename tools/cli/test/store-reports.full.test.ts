@@ -26,7 +26,7 @@ test.each([
   ['shardkv', 'promises-not-in-snapshot', /snapshot up to index \d+: .* That data doesn't contain/],
   ['shardkv', 'attempts-counted-anew', /Raft had just delivered index \d+ to g\w+: /],
   ['mapreduce', 'gives-up-on-coordinator', /n1 sent next .* to c, and got the error/],
-  ['dynamo', 'told-once', /no message brought it to n1.*sent n1 no request after/],
+  ['dynamo', 'told-once', /no message brought it to n2.*sent n2 no request after/],
   ['dynamo', 'earlier-removal-counted', /deleted "key\/k" while v3 was still on disk on n3/],
   ['primary-backup', 'runs-on-past-a-gap', /n2 ran its guest past .* to n2, but nothing arrived/],
   ['primary-backup', 'impatient', /gave up on n2 after \S+ ms without a message/],
