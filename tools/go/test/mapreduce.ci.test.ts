@@ -38,6 +38,7 @@ describe('a MapReduce', () => {
     ],
     ['renames first', { 'B/late-reduce-crash': 'output' }],
     ['any phase', { 'B/late-map': 'output' }],
+    ['leaves early', { 'B/worlds': 'pass', 'B/quiet-worlds': 'job completion' }],
   ])('with the bug "%s" gets its verdicts', check);
 
   it.each<Case>([

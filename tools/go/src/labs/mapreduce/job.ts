@@ -31,6 +31,8 @@ export interface Setup {
   readonly takesMs?: (step: Step, isFirst: boolean, job: Job) => number | undefined;
   /** With faults, a worker that ends for any reason is replaced, as in MIT's crash test. */
   readonly faults?: Faults;
+  /** If true, no worker is replaced or added after all. A new worker could do what the others have left undone. */
+  readonly isQuiet?: boolean;
 }
 
 const SOCKET = '/tmp/mr-socket';
@@ -196,7 +198,7 @@ export class Job {
       this.disturbedMs = world.now;
       await stopped.resume();
     }
-    if (this.#setup.faults === undefined || this.isOver) return;
+    if (this.#setup.faults === undefined || this.#setup.isQuiet === true || this.isOver) return;
     const delayMs = this.processes.length > RESTART.slowAfter ? RESTART.slowMs : RESTART.ms;
     for (const [node, { end }] of this.#workers)
       if (end !== undefined && world.now >= end.atMs + delayMs) await this.#launch(node);

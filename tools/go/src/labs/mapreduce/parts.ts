@@ -65,7 +65,7 @@ const TESTS = {
       'before any other worker has the task. Later it crashes once.',
   },
   'B/reported-twice': {
-    points: 5,
+    points: 4,
     title: 'A task is reported twice',
     about:
       'A task takes 16 s, so two workers finish it. Meanwhile, the workers of another task keep crashing. ' +
@@ -86,7 +86,7 @@ const TESTS = {
       'output must stay right.',
   },
   'B/file-crashes': {
-    points: 5,
+    points: 4,
     title: 'Workers crash between file operations',
     about:
       'Workers crash before they create, write, rename or remove a file, and before they report. The next ' +
@@ -119,6 +119,13 @@ const TESTS = {
     about:
       'In a job with one or two inputs, a worker crashes in every task. Another job has twelve inputs, one of ' +
       'them without a word, and two workers write the files of one task at the same time.',
+  },
+  'B/quiet-worlds': {
+    points: 2,
+    title: 'Jobs that must end without help',
+    about:
+      'Two of three workers crash, and no new worker replaces them. The last one must wait for their tasks, and ' +
+      'finish the job alone.',
   },
 };
 

@@ -1,7 +1,7 @@
 /* The scripts of the tests that parts.ts describes. */
 import type { Draw } from '@lockstep/test-harness/suite';
 import { drawInputs, letters, wordCount } from './applications.ts';
-import { combined, CRASH, crashAtWorst, crashesEverywhere, crashesInEveryTask } from './faults.ts';
+import { atStep, combined, CRASH, crashAtWorst, crashesEverywhere, crashesInEveryTask } from './faults.ts';
 import { crashOthers, drawnFaults, inAttempts, LATE_MS, lateWorker, overlappingAttempts } from './faults.ts';
 import { stall, type DrawnFault, type Phase } from './faults.ts';
 import type { Faults, Job, Setup } from './job.ts';
@@ -89,6 +89,15 @@ const otherJobs: Script = async (stage) => {
   await run(stage, 'ours', { inputs, workers: 2, faults: combined(last, ...overlaps) });
 };
 
+/** In each job, two of the three workers crash for good: twice in one task, or before a report and in a reduce. */
+const quietJobs: Script = async (stage) => {
+  const { draw } = stage;
+  const twice = inAttempts('Map', draw.integer(0, 7), CRASH, CRASH);
+  const unreported = atStep('Map', 'call', draw.integer(1, 8));
+  for (const faults of [twice, combined(unreported, inAttempts('Reduce', draw.integer(0, 7), CRASH))])
+    await run(stage, 'ours', { application: letters(8), faults, isQuiet: true });
+};
+
 /** The script of each test. */
 export const SCRIPTS: Readonly<Record<TestName, Script>> = {
   'A/word-count'(stage) {
@@ -162,4 +171,5 @@ export const SCRIPTS: Readonly<Record<TestName, Script>> = {
   },
   'B/worlds': worlds,
   'B/job-worlds': otherJobs,
+  'B/quiet-worlds': quietJobs,
 };
