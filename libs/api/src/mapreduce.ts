@@ -119,7 +119,8 @@ export interface Coordinator {
 export interface JobProgress {
   /**
    * `succeeded` once every output is committed. `failed` if an input is missing or the application keeps throwing
-   * (see {@link MAX_TASK_FAILURES}). Both states are final.
+   * (see {@link MAX_TASK_FAILURES}). Neither state changes until the coordinator restarts. A new boot finds the
+   * outputs again, but it may forget that the application has failed, and run the job once more.
    */
   readonly state: 'running' | 'succeeded' | 'failed';
   /** A sentence that explains why the job failed. If the application threw an error, it includes that error. */
