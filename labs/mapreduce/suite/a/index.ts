@@ -35,6 +35,7 @@ export const partA = definePart<Cluster>({
     silentReducer,
     questionWorlds.restart,
     questionWorlds.silence,
+    quietWorlds.takeover,
     quietWorlds.A,
   ],
 });

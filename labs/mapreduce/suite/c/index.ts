@@ -36,6 +36,7 @@ export const partC = definePart<Cluster>({
     stuckAlone,
     everyFailure,
     manyBadRecords,
+    quietWorlds.straggler,
     quietWorlds.C,
   ],
 });

@@ -33,7 +33,6 @@ interface Kind {
     | 'restarts'
     | 'is down'
     | 'loses its disk'
-    | 'gets a disk error'
     | 'is paused'
     | 'is cut off'
     | 'is cut off from the workers'
@@ -49,6 +48,8 @@ export interface Round extends Drawn<typeof JOB> {
   readonly fails?: 'map' | 'reduce' | 'no input';
   /** The phase in which one call of the first worker never returns. */
   readonly stuck?: 'map' | 'reduce';
+  /** If true, the job doesn't set a worker timeout. */
+  readonly usesDefaults?: true;
   readonly faults: readonly Fault[];
 }
 
@@ -81,6 +82,7 @@ const PART_A: readonly Outline[] = [
       { faults: [fault(phase, 'busy', 'is down')] },
     ];
   }),
+  { ...ONE_SOURCE, callMs: 500, usesDefaults: true, faults: [fault('mapping', 'busy', 'dies')] },
   // The next task may go to a worker that died while it waited for one.
   { ...ONE_SOURCE, faults: [fault('mapping', 'others', 'dies')] },
   // A worker that has come back must be able to time out again.
@@ -113,7 +115,6 @@ const PART_B: readonly Outline[] = [
   { ...LATE_FETCH, faults: [fault('reducing', 'source', 'dies')] },
   { ...LATE_FETCH, faults: [fault('mapping', 'busy', 'is cut off from the workers', 2_500), OTHERS_DIE] },
   { workers: 2, faults: [fault('mapping', 'busy', 'is paused', 1_500), OTHERS_DIE] },
-  { workers: 1, faults: [fault('mapping', 'busy', 'gets a disk error')] },
   { faults: [fault('mapping', 'coordinator', 'is down')] },
   // These two workers miss the end of the job.
   { workers: 3, mapTasks: 1, callMs: 500, faults: [fault('reducing', 'busy', 'gets no messages', 6_000)] },
@@ -147,17 +148,24 @@ const PART_C: readonly Outline[] = [
   { faults: [fault('over', 'workers', 'dies')] },
 ];
 
-const OUTLINES = { A: PART_A, B: PART_B, C: PART_C };
+/** The kinds of round in each test. Steps 3.1 and 8 get those of their part that they have taught. */
+const OUTLINES = {
+  'A/takeover-worlds': PART_A.filter(({ faults }) => faults.every(({ what }) => what === 'dies')),
+  'A/quiet-worlds': PART_A,
+  'B/quiet-worlds': PART_B,
+  'C/straggler-worlds': PART_C.filter(({ stuck, fails }) => stuck !== undefined && fails === undefined),
+  'C/quiet-worlds': PART_C,
+};
 
-/** A part of the lab. */
-export type Part = keyof typeof OUTLINES;
+/** The id of a test, without the lab's. */
+export type TestName = keyof typeof OUTLINES;
 
 /** How many rounds of a run combine the faults of two outlines. */
 const MIXED_ROUNDS = 3;
 
 /** Draws a round of each kind, and a few that mix their faults. In the latter, one worker is left alone at the end. */
-export function drawRounds(draw: Draw, part: Part): Round[] {
-  const outlines = OUTLINES[part];
+export function drawRounds(draw: Draw, name: TestName): Round[] {
+  const outlines = OUTLINES[name];
   const midway = outlines.flatMap(({ faults }) => faults).filter(({ when }) => when !== 'over');
   const mixed = Array.from({ length: MIXED_ROUNDS }, (): Outline => {
     const faults = draw

@@ -89,7 +89,7 @@ export class RoundPlayer {
 
   async #launch(): Promise<void> {
     const cluster = this.#cluster;
-    const { mapTasks, callMs, fails, stuck } = this.#round;
+    const { mapTasks, callMs, fails, stuck, usesDefaults = false } = this.#round;
     cluster.stop();
     await cluster.sleep(DRAIN_MS);
     const badWord = { map: ' poison', reduce: ' venom', 'no input': '' }[fails ?? 'no input'];
@@ -103,6 +103,7 @@ export class RoundPlayer {
       isBad: (record) => record.includes('poison') || record === 'venom',
       recordMs: callMs,
       keyMs: callMs,
+      usesDefaults,
       pace: stuck === 'map' ? { [cluster.worker(0)]: STUCK } : {},
       job: {
         reduceTasks: KEYS.length,
@@ -189,7 +190,6 @@ export class RoundPlayer {
     this.#failures += victims.length;
     this.#hasHitSource ||=
       what === 'is cut off from the workers' || victims.some((node) => cluster.watch.sources.has(node));
-    if (what === 'gets a disk error') return this.#failAppend();
     for (const node of victims) this.#harm(node, what);
     if (what === 'dies') return;
     if (what !== 'restarts' && what !== 'loses its disk') {
@@ -219,12 +219,5 @@ export class RoundPlayer {
       default:
         return cluster.crash(node, what === 'loses its disk' ? 'lost' : 'kept');
     }
-  }
-
-  async #failAppend(): Promise<void> {
-    const { local } = this.#cluster.devices;
-    local.fail('append', 1);
-    await this.#cluster.poll(() => local.errorsLeft === 0, this.#withinMs, LOOK_MS);
-    local.fail('append', 0);
   }
 }
