@@ -48,6 +48,8 @@ export interface Round extends Drawn<typeof JOB> {
   readonly fails?: 'map' | 'reduce' | 'no input';
   /** The phase in which one call of the first worker never returns. */
   readonly stuck?: 'map' | 'reduce';
+  /** If this is set, that call only takes this many times as long as the others. */
+  readonly slowdown?: number;
   /** If true, the job doesn't set a worker timeout. */
   readonly usesDefaults?: true;
   readonly faults: readonly Fault[];
@@ -139,6 +141,8 @@ const PART_C: readonly Outline[] = [
       { fails: phase, faults: [fault(when, 'busy', 'is cut off', 6_000)] },
     ];
   }),
+  // A backup takes the time of three calls to win, so the abandoned call returns during its worker's next task.
+  { ...STRAGGLER, callMs: 1_200, stuck: 'map', slowdown: 3.7, faults: [] },
   // A backup has finished the straggler's task. It's free again, and must do the rest alone.
   { ...STRAGGLER, stuck: 'map', faults: [fault('reducing', 'others', 'dies')] },
   { ...FAILING, stuck: 'map', fails: 'map', faults: [fault('now', 'busy', 'is cut off', 6_000)] },

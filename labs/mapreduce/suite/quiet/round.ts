@@ -89,7 +89,7 @@ export class RoundPlayer {
 
   async #launch(): Promise<void> {
     const cluster = this.#cluster;
-    const { mapTasks, callMs, fails, stuck, usesDefaults = false } = this.#round;
+    const { mapTasks, callMs, fails, stuck, slowdown = STUCK, usesDefaults = false } = this.#round;
     cluster.stop();
     await cluster.sleep(DRAIN_MS);
     const badWord = { map: ' poison', reduce: ' venom', 'no input': '' }[fails ?? 'no input'];
@@ -104,7 +104,7 @@ export class RoundPlayer {
       recordMs: callMs,
       keyMs: callMs,
       usesDefaults,
-      pace: stuck === 'map' ? { [cluster.worker(0)]: STUCK } : {},
+      pace: stuck === 'map' ? { [cluster.worker(0)]: slowdown } : {},
       job: {
         reduceTasks: KEYS.length,
         // A backup would also finish the task of a dead worker that the coordinator has forgotten.
@@ -122,7 +122,7 @@ export class RoundPlayer {
     const { watch } = cluster;
     if (phase === 'reduce') {
       await cluster.poll(() => watch.mapped.size === this.#round.mapTasks, this.#withinMs, LOOK_MS);
-      await cluster.setPace(node, STUCK);
+      await cluster.setPace(node, this.#round.slowdown ?? STUCK);
     }
     const callers = phase === 'map' ? watch.mapping : watch.reducing;
     // Another worker may have taken all tasks, and begun the next phase.
