@@ -75,6 +75,8 @@ export async function makeMaster(host: Host, job: Job, { shared }: CoordinatorDe
       }
     }
     for (const one of maps) if (one.done !== undefined && !alive(one.done.boot)) delete one.done;
+    // A dead source explains a failed fetch. Its reporter must not stay banned, because the others may be stuck.
+    for (const [node, boot] of latest) if (!alive(boot)) for (const about of complaints.values()) about.delete(node);
   }
 
   function tidy(): void {
