@@ -70,6 +70,8 @@ export const partB: SharedPart = {
         'The leader receives five commands at the same time. Unless the leader changes, all three servers ' +
         'must apply each command at the index that start() returned.',
       points: 1,
+      // The Raft lab checks copies and the apply loop on a single server, which part B doesn't have here.
+      settings: { changesData: true, applyMs: 30 },
     },
     {
       from: 'raft/B/rejoin',
@@ -78,6 +80,15 @@ export const partB: SharedPart = {
         'A disconnected leader accepts three commands while the others choose a new leader and commit. When ' +
         'the old leader returns, its commands must not replace committed ones.',
       points: 1,
+    },
+    {
+      from: 'raft/B/slow-replies',
+      title: 'Commands arrive while replies are on their way',
+      about:
+        "One follower is disconnected, and the other one's replies are slow. Meanwhile the log grows beyond " +
+        'ten entries. A reply confirms only the entries of its request, and a follower that gets an entry ' +
+        'twice must store it once.',
+      points: 0,
     },
     restarts,
     takeover,
@@ -138,6 +149,15 @@ export const partB: SharedPart = {
         'The test submits fifty commands, each as soon as the leader has applied the previous one. On ' +
         'average, a command may take up to 33 ms. Waiting for the next heartbeat takes 100 ms or more.',
       points: 1,
+    },
+    {
+      from: 'raft/B/lost-request',
+      title: 'One request is lost',
+      about:
+        'The first request to one follower after a new command is lost. Heartbeats must continue while that ' +
+        'call is in flight, so that the follower starts no election. The follower must get the entry without ' +
+        'another command.',
+      points: 0,
     },
     partitionWorlds,
     commitWorlds,

@@ -232,7 +232,7 @@ function quietTest(part: string, taught: Taught, title: string, events: string):
     points: 1,
     servers: 5,
     network: reliable,
-    settings: { snapshots: !taught.snapshots.includes('none') },
+    settings: { snapshots: !taught.snapshots.includes('none'), changesData: true },
     situations: { [CAUGHT_UP]: 'always' },
     plan: (draw) => drawQuietRounds(draw, taught),
     run: play,
