@@ -73,7 +73,7 @@ class Handovers {
   constructor(cluster: Cluster, configuration: ShardConfiguration) {
     this.#cluster = cluster;
     this.#configuration = configuration;
-    this.#shards = cluster.draw.sample(this.#shardsOf(1), 2);
+    this.#shards = cluster.draw.sample(this.#shardsOf(1), 2).toSorted((a, b) => a - b);
     this.#keys = this.#shards.map((shard) => keyOf(shard));
     this.#measuresDisks = cluster.world.settings['maxLogBytes'] === AT_ONCE;
   }

@@ -4,7 +4,6 @@
  */
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
-import { leadsAgain } from '../../src/leads-again.ts';
 import { ELECTION_MS, QUIET_MS } from '../../src/numbers.ts';
 import { endsWithin } from '../shared/steps.ts';
 
@@ -15,6 +14,10 @@ export const LONG_LOG_BYTES = 50_000;
 const APPLIED_MS = 200;
 /** Long enough for a pause that keeps doubling to outlast the quiet period. */
 const LONG_PARTITION_MS = 15_000;
+
+/** With this clock rate a server usually times out first, so a few elections are enough for it to win one. */
+const FAST = 2;
+const MAX_ELECTIONS = 4;
 
 /** The name of a last event. */
 export type LastEvent =
@@ -128,8 +131,19 @@ export async function forceSnapshot(cluster: Cluster, { spareKey }: Victim): Pro
   await cluster.sleep(APPLIED_MS);
 }
 
-/** Lets a server catch up, and makes it the leader. */
+/** Lets a server catch up, and tries to get it elected. No clock is slowed, so every election keeps its deadline. */
 async function elect(cluster: Cluster, servers: readonly NodeId[], server: NodeId): Promise<void> {
   await cluster.sleep(ELECTION_MS);
-  if ((await cluster.waitForLeader(servers)) !== server) await leadsAgain(cluster, servers, server);
+  for (let election = 0; election < MAX_ELECTIONS; election++) {
+    const leader = await cluster.waitForLeader(servers);
+    if (leader === server) return;
+    const peers = servers.filter((one) => one !== leader);
+    cluster.world.bendClock(server, { rate: FAST });
+    await cluster.sleep(APPLIED_MS);
+    cluster.cut([leader], peers);
+    await cluster.waitForLeader(peers);
+    cluster.world.bendClock(server, { rate: 1 });
+    cluster.mend([leader], peers);
+    await cluster.sleep(APPLIED_MS);
+  }
 }
