@@ -16,7 +16,7 @@ import { workOf } from './unfinished.ts';
 import { say } from './words.ts';
 
 /** A quiet period waits for the guest's timer only if its delay is at most this many ms. */
-const SHORT_TIMER_MS = 1_000;
+const SHORT_TIMER_MS = 3_000;
 
 /** The terms of one quiet period. */
 export interface Period {

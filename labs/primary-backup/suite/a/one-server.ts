@@ -72,7 +72,8 @@ export const timer = defineTest<Cluster>({
     }
     await cluster.slowMachine('n1', 1);
     await world.sleep(100 + PROMPT_MS);
-    if (await kv.holds(1, 'a'))
+    // Look at the timer first, because a request would wake a loop that has missed it.
+    if (world.driver('n1')?.machine.timerMs !== Infinity || (await kv.holds(1, 'a')))
       world.fail(broken('timers/never fired', { waited: PROMPT_MS }, { kind: 'liveness' }));
   },
 });

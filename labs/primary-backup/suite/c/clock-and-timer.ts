@@ -1,6 +1,8 @@
 import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { GONE_MS } from '../shared/limits.ts';
+import { quietWithSurvivors } from '../shared/quiet.ts';
 import { TTL_MS, untilExpired } from '../shared/timers.ts';
 
 export const clock = defineTest<Cluster>({
@@ -47,8 +49,10 @@ export const timer = defineTest<Cluster>({
     await world.sleep(world.draw.integer(1, 50));
     world.crash('n1');
     await cluster.nextLive('n1');
-    if (await kv.holds(1, 'soon gone')) world.reached('the key outlived its server');
-    await untilExpired(cluster, 'soon gone');
+    const sinceMs = world.now;
+    if (world.driver('n2')?.machine.timerMs !== Infinity) world.reached('the key outlived its server');
+    await quietWithSurvivors(cluster, { withinMs: GONE_MS });
+    await untilExpired(cluster, 'soon gone', sinceMs);
     await kv.appendWords(1, 'a', 1);
     await cluster.settle();
   },

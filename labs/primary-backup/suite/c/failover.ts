@@ -1,6 +1,8 @@
 import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { FAILOVER_MS } from '../shared/limits.ts';
+import { quietWithSurvivors } from '../shared/quiet.ts';
 
 export const failover = defineTest<Cluster>({
   id: 'primary-backup/C/failover',
@@ -23,6 +25,9 @@ export const failover = defineTest<Cluster>({
     const working = [1, 2, 3].map((client) => world.spawn(() => kv.appendWords(client, `k${client}`, 8)));
     await world.sleep(world.draw.integer(1, 60));
     await cluster.crashAtWork(victim, world.draw.integer(1, 20));
+    // In some seeds the clients fall silent at once. In the others, their packets arrive during the failover.
+    if (world.draw.chance(0.5)) await Promise.all(working);
+    await quietWithSurvivors(cluster, { withinMs: FAILOVER_MS });
     await Promise.all(working);
     await kv.appendWords(1, 'after', 2);
     if (cluster.live === survivor && cluster.storage.epoch > 1) world.reached('the other server went on');

@@ -3,6 +3,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { BROKEN_MS } from '../../src/numbers.ts';
 import { FAILOVER_MS } from '../shared/limits.ts';
+import { quietWithSurvivors } from '../shared/quiet.ts';
 
 export const split = defineTest<Cluster>({
   id: 'primary-backup/C/split',
@@ -34,7 +35,7 @@ export const split = defineTest<Cluster>({
     }
     const working = world.spawn(() => kv.appendWords(2, 'b', 8));
     await world.sleep(BROKEN_MS);
-    cluster.heal();
+    await quietWithSurvivors(cluster, { withinMs: FAILOVER_MS });
     await working;
     if (cluster.storage.epoch >= 2) world.reached('one of two went on');
     await kv.appendWords(1, 'a', 4);

@@ -35,7 +35,8 @@ export const copy = defineTest<Cluster>({
   title: 'A spare gets a copy of the machine',
   about:
     'The backup crashes, and a spare boots while the guest is computing. The spare must restore ' +
-    "a copy of the machine (§3.1). It doesn't have to replay the log yet.",
+    'a copy of the machine, and the guest must finish its work (§3.1). ' +
+    "The spare doesn't have to replay the log yet.",
   points: 0,
   servers: 2,
   network: () => labrpc(),
@@ -50,6 +51,7 @@ export const copy = defineTest<Cluster>({
     gauge.send(1, 20 * INSTRUCTIONS_PER_MS);
     world.restart('n2');
     await copiedTo(cluster, 'n2');
+    await cluster.quiet({ needsBackup: false });
   },
 });
 

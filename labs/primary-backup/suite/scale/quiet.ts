@@ -38,7 +38,7 @@ interface Failure {
 }
 
 const SIZES = {
-  /** The instructions that each request takes, if the guest lets its clients choose. */
+  /** The instructions that the last request takes, if the guest lets its clients choose. */
   work: [100, 60_000, 150_000],
   /** The pause after each request. */
   gapMs: [0, 1, 4],
@@ -57,6 +57,9 @@ interface Round extends Drawn<typeof SIZES> {
   readonly isLate: boolean;
   readonly failure?: Failure;
 }
+
+/** The part of a round that comes before its failure. */
+type Load = Pick<Round, 'requests' | 'work' | 'gapMs' | 'troubles' | 'isLate' | 'lastsMs'>;
 
 interface Plan {
   readonly guest: Guest;
@@ -83,14 +86,27 @@ const APART_MS = 100;
 /** A lag limit that a few requests reach. */
 const SHORT_LAG = 50_000;
 
+/** One of these guests has a timer, and the other uses the disk. */
+const WITH_DEVICES = ['kv', 'disk'] as const;
+
 const CHANNEL = [['lost entries'], ['lost replies'], ['late messages']] as const;
 const FLOW = [['slow backup'], ['slow backup', 'lost replies'], ['full inbox', 'lost replies']] as const;
 const DEVICES = [['failed disk requests'], ['no switch'], ['no storage']] as const;
-const STUCK = ['lost entries', 'lost replies', 'slow backup', 'full inbox'] as const;
+const BACKLOG = ['slow backup', 'full inbox'] as const;
+
+/** Comes just before a run's only failure. It leaves an output held, and the guest in the middle of its work. */
+const UNACKNOWLEDGED: Load = {
+  requests: 2,
+  work: 150_000,
+  gapMs: 1,
+  troubles: ['lost replies'],
+  isLate: false,
+  lastsMs: 10,
+};
 
 const SYLLABUS: Readonly<Record<'A' | 'B' | 'C' | 'D', Syllabus>> = {
   A: {
-    guests: ['kv', 'disk', 'gauge'],
+    guests: WITH_DEVICES,
     maxLag: 4_000_000_000,
     troubles: [[], ...CHANNEL],
     failures: [],
@@ -103,23 +119,24 @@ const SYLLABUS: Readonly<Record<'A' | 'B' | 'C' | 'D', Syllabus>> = {
     maxLag: SHORT_LAG,
     troubles: [[], ...CHANNEL, ...FLOW],
     failures: [{ victim: 'primary', how: 'crash' }],
-    complications: STUCK,
+    complications: BACKLOG,
     hasSpares: false,
   },
   C: {
-    guests: ['kv', 'disk', 'gauge'],
+    guests: WITH_DEVICES,
     maxLag: SHORT_LAG,
     troubles: DEVICES,
-    failures: failuresOf(['primary', 'backup'], ['crash', 'isolation']),
-    complications: [...STUCK, 'no switch', 'no storage'],
+    // To the survivor, isolation looks like a crash. But the victim can return, and must then do no harm.
+    failures: failuresOf(['primary', 'backup'], ['isolation']),
+    complications: [...BACKLOG, 'no switch', 'no storage'],
     hasSpares: false,
   },
   D: {
-    guests: ['kv', 'disk', 'gauge'],
+    guests: WITH_DEVICES,
     maxLag: SHORT_LAG,
     troubles: [],
     failures: failuresOf(['primary', 'backup', 'copy'], ['crash', 'isolation', 'reboot']),
-    complications: [...STUCK, 'no switch', 'no storage'],
+    complications: ['lost entries', 'lost replies', ...BACKLOG, 'no switch', 'no storage'],
     hasSpares: true,
   },
 };
@@ -138,7 +155,11 @@ function drawPlan(draw: Draw, { guests, troubles, failures, complications, hasSp
   const troubled = troubles.flatMap((hit) => [round(hit, false), round(hit, true)]);
   const chosen = draw.sample(failures, hasSpares ? failures.length : Math.min(1, failures.length));
   const failing = chosen.map((failure) => ({
-    ...round(draw.sample(complications, draw.integer(1, 3)), draw.chance(0.3)),
+    ...round(
+      draw.sample(complications, draw.integer(1, Math.min(3, complications.length))),
+      draw.chance(0.3),
+    ),
+    ...(!hasSpares && { work: SIZES.work[0] }),
     failure,
   }));
   // Only a takeover proves that a copy has become the backup. A request before it could finish that work.
@@ -153,6 +174,7 @@ function drawPlan(draw: Draw, { guests, troubles, failures, complications, hasSp
 
 function beginTrouble(stage: Stage, trouble: Trouble): void {
   const { world, network, storage, live } = stage.cluster;
+  world.note(say(`trouble/${trouble}`, {}));
   switch (trouble) {
     case 'lost entries':
       return stage.others.forEach((other) => world.network.block(live, other));
@@ -179,14 +201,14 @@ function beginTrouble(stage: Stage, trouble: Trouble): void {
 /** Sends the round's requests amid its troubles. */
 async function disturb(
   stage: Stage,
-  { requests, work, gapMs, troubles, isLate, lastsMs }: Round,
+  { requests, work, gapMs, troubles, isLate, lastsMs }: Load,
 ): Promise<void> {
   const { world } = stage.cluster;
   const begin = (): void => troubles.forEach((trouble) => beginTrouble(stage, trouble));
   if (!isLate) begin();
-  for (let i = 0; i < requests; i++) {
+  for (let i = 1; i <= requests; i++) {
     // The key/value guest arms its timer for such a request.
-    stage.send({ ...SMALL, kind: 'create', work });
+    stage.send({ ...SMALL, kind: 'create', work: i === requests ? work : SMALL.work });
     await world.sleep(gapMs + 0.2);
   }
   if (isLate) begin();
@@ -227,8 +249,8 @@ async function playRound(stage: Stage, round: Round, hasSpares: boolean): Promis
   const { troubles, failure } = round;
   const { epoch } = storage;
   await world.sleep(APART_MS);
-  for (const trouble of troubles) world.note(say(`trouble/${trouble}`, {}));
   await disturb(stage, round);
+  if (failure !== undefined && !hasSpares) await disturb(stage, UNACKNOWLEDGED);
   cluster.checkNobodyWentLive(epoch);
   if (failure === undefined) return cluster.quiet();
 
@@ -239,7 +261,7 @@ async function playRound(stage: Stage, round: Round, hasSpares: boolean): Promis
   if (isCutOff) await world.sleep(round.outageMs);
   const staysAway = !hasSpares || failure.how === 'isolation' || (failure.how === 'crash' && round.staysDown);
   if (staysAway) await cluster.quiet({ without: victims });
-  if (hasSpares) await cluster.quiet();
+  if (hasSpares || failure.how === 'isolation') await cluster.quiet({ needsBackup: hasSpares });
 }
 
 function quietTest(part: keyof typeof SYLLABUS, about: string): Test<Cluster> {
@@ -261,6 +283,7 @@ function quietTest(part: keyof typeof SYLLABUS, about: string): Test<Cluster> {
       const stage = new Stage(cluster, { guest, maxLag, maxWaiting: MAX_WAITING_PACKETS });
       for (const round of rounds) await playRound(stage, round, hasSpares);
       await stage.serves();
+      await cluster.settle();
     },
   });
 }

@@ -16,7 +16,8 @@ import {
 import type { Plan } from './plan.ts';
 import { Stage } from './stage.ts';
 import { ServiceLost } from './steps/backups.ts';
-import { finishQuietly, playWithoutSpares, playWithSpares } from './steps/index.ts';
+import { promptFailover } from './steps/deadlines.ts';
+import { playWithoutSpares, playWithSpares } from './steps/index.ts';
 import { restartOthers } from './steps/transitions.ts';
 import { drawCrashingCopies, drawTroubledCopies, runTroubledCopy } from './steps/troubled-copies.ts';
 import type { TroubledCopy } from './steps/troubled-copies.ts';
@@ -142,7 +143,9 @@ export const copyWorlds = defineGeneralTest<Cluster, { readonly episodes: readon
     // After a reboot, every other server is a spare, even if it was left with an abandoned copy.
     stage.forgetBackup();
     await restartOthers(stage);
-    await finishQuietly(stage, () => cluster.quietInStages());
+    await cluster.quietInStages();
+    // No request has arrived since the copy, and it must still be able to take over.
+    await promptFailover(stage);
     await cluster.settle();
   },
 });

@@ -71,7 +71,7 @@ async function checkRest(stage: Stage): Promise<void> {
 }
 
 /** Ends a run with a quiet period and a last request. The period has a deadline, so heavy work must end before it. */
-export async function finishQuietly(stage: Stage, quiet: () => Promise<void>): Promise<void> {
+async function finishQuietly(stage: Stage, quiet: () => Promise<void>): Promise<void> {
   await stage.drain();
   await quiet();
   await stage.serves();
