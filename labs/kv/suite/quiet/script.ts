@@ -13,8 +13,10 @@ import type { Locking, Operations } from './work.ts';
 
 const EVENTS = { ...ALONE, ...REPLICATED };
 
-/** The lengths of a fault, and of the wait for a lock. A burst gets only short ones, because its retries are costly. */
-const LENGTHS_MS = { short: [0, 30, 300], any: [0, 30, 300, 1200, 1200, 12_000] };
+/** The usual lengths of a fault, and of the wait for a lock. A burst's retries are costly, so it gets the shortest. */
+const LENGTHS_MS = { burst: [0, 30, 300], single: [0, 30, 300, 1200, 3000] };
+/** A wait that outlasts any pause that a client may make, by far. A pause that keeps growing then exceeds the limit. */
+const LONG_MS = [40_000, 80_000] as const;
 /** Long enough for a request to reach the leader, and for its entry to reach the followers. */
 const ARRIVAL_MS = 30;
 
@@ -30,9 +32,15 @@ export function drawRounds(draw: Draw, isAlone: boolean): Round[] {
   const events = Object.keys(isAlone ? ALONE : REPLICATED) as Round['event'][];
   const bursts = draw.sample(BURSTS, BURSTS.length);
   const rounds = events.flatMap((event, i): Round[] => [
-    ...[...SINGLE, ...(isAlone ? LOCKS : [])].map((work) => ({ event, work, ms: draw.pick(LENGTHS_MS.any) })),
-    { event, work: bursts[i % bursts.length] ?? BURSTS[0], ms: draw.pick(LENGTHS_MS.short) },
+    ...[...SINGLE, ...(isAlone ? LOCKS : [])].map((work) => ({
+      event,
+      work,
+      ms: draw.pick(LENGTHS_MS.single),
+    })),
+    { event, work: bursts[i % bursts.length] ?? BURSTS[0], ms: draw.pick(LENGTHS_MS.burst) },
   ]);
+  rounds.push({ event: 'requests are lost', work: draw.pick(SINGLE), ms: draw.integer(...LONG_MS) });
+  if (isAlone) rounds.push({ event: 'no fault', work: 'a lock', ms: draw.integer(...LONG_MS) });
   return draw.sample(rounds, rounds.length);
 }
 

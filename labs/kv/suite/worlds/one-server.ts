@@ -1,10 +1,11 @@
+import type { KvClerk } from '@lockstep/api';
 import { compose, duplication, reordering } from '@lockstep/test-harness/faults';
 import { drawEach, drawnNetwork, LINKS } from '@lockstep/test-harness/services';
 import type { Drawn } from '@lockstep/test-harness/services';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
 import type { Begun, Cluster } from '../../src/cluster.ts';
 import { drawLoad } from '../../src/load.ts';
-import { PUT_GROWTH_BYTES, SETTLE_MS } from '../shared/limits.ts';
+import { CLIENT_BYTES, KEY_BYTES, PUT_GROWTH_BYTES, RESULT_BYTES, SETTLE_MS } from '../shared/limits.ts';
 import { HOLD_MS, LONG_HOLD_MS, takeTurns } from '../shared/locks.ts';
 import { CLIENTS, DrawnClients } from './drawn-clients.ts';
 
@@ -105,6 +106,34 @@ async function boundSaved(cluster: Cluster, clients: DrawnClients): Promise<void
   });
 }
 
+/** Checks the room that each new key takes, and each operation that was in flight. */
+async function boundItems(cluster: Cluster, clients: DrawnClients): Promise<void> {
+  const server = cluster.at(0);
+  const bound = async (
+    what: string,
+    bytesEach: number,
+    work: (clerk: KvClerk) => Promise<unknown>,
+  ): Promise<void> => {
+    const before = cluster.savedBytes(server);
+    await cluster.run(
+      cluster.client(0),
+      what,
+      async (machine) => void (await work(clients.staying(machine))),
+    );
+    await cluster.plannedRestart(server);
+    cluster.world.bound('bytes added to the saved state', cluster.savedBytes(server) - before, {
+      atMost: PUTS * bytesEach + CLIENT_BYTES,
+      of: 'disk',
+    });
+  };
+  await bound(`${PUTS} puts to new keys`, KEY_BYTES, async (clerk) => {
+    for (let i = 0; i < PUTS; i++) await clerk.put(`new${i}`, '');
+  });
+  await bound(`${PUTS} puts at once`, RESULT_BYTES, (clerk) =>
+    Promise.all(Array.from({ length: PUTS }, (_, i) => clerk.put(`new${i}`, ''))),
+  );
+}
+
 /** The situation that the test must reach. */
 export const RESTARTED = 'the server restarted while clients worked';
 
@@ -149,4 +178,5 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
   // Every client that waits for a lock still gets its turn.
   await cluster.recover(begun, { withinMs: 2 * SETTLE_MS });
   await boundSaved(cluster, clients);
+  await boundItems(cluster, clients);
 }
