@@ -20,9 +20,10 @@ const TIME_PASSES = say('time passes', {});
 /** About 30 years, which stands in for any longer delay. In µs, it's still an exact integer. */
 const MAX_DELAY_MS = 1e12;
 
-/** Makes the clock of one boot. */
-export function makeClock(incarnation: Incarnation): Clock {
+/** Makes the clock of one boot, for one scope. */
+export function makeClock(incarnation: Incarnation, scope: string): Clock {
   const { world, node } = incarnation;
+  const account = node.scopeAccount(scope);
   // Time stands still for a boot that has crashed.
   let frozenAtMs: number | undefined;
   const wallMs = (): number => {
@@ -38,6 +39,7 @@ export function makeClock(incarnation: Incarnation): Clock {
     incarnation.refuseWhenMuted();
     if (!incarnation.alive) return Object.freeze({ cancel: () => undefined });
     const delayMs = Math.min(Math.max(ms, 0), MAX_DELAY_MS);
+    account.timers++;
     return startTimer(world, incarnation, delayMs, run);
   };
   const sleep = (ms: number): Promise<void> =>

@@ -58,7 +58,7 @@ function makeScope(parts: Parts, scope: string): Host {
   const clients = new Map<string, object>();
   const host: Host = {
     id: incarnation.node.id,
-    clock: makeClock(incarnation),
+    clock: makeClock(incarnation, scope),
     random: makeRandom(incarnation),
     disk: makeDisk(incarnation, scope),
     log: makeLogger(incarnation, scope),

@@ -83,6 +83,7 @@ describe('nodes and the script share nothing', () => {
       await world.sleep(100);
       expect(world.counters('n1').calls).toBe(2);
       expect(world.counters('n1', 'low').calls).toBe(1);
+      expect(['', 'low'].map((scope) => world.counters('n1', scope).timers)).toEqual([1, 0]);
       expect(world.diskBytes('n1', 'low')).toBe(world.diskBytes('n1') / 2);
     });
     expect((await runSimulation(options)).verdict).toEqual({ status: 'pass' });
