@@ -106,7 +106,14 @@ export class Cluster extends StoreCluster<Driver, Client> {
     if (maxLogBytes === undefined || isAlone === true) return undefined;
     // Part D doesn't depend on part C, so its tests accept a store that takes no snapshots.
     if (reads !== 'log' && this.largestSnapshot === 0) return undefined;
-    return this.oversizedLog(present, LOG_FACTOR * maxLogBytes + LOG_BASE_BYTES);
+    const left = this.oversizedLog(present, LOG_FACTOR * maxLogBytes + LOG_BASE_BYTES);
+    const [server] = left?.actors ?? [];
+    if (left === undefined || server === undefined) return undefined;
+    const taken = this.below(server)?.taken ?? 0;
+    return {
+      ...left,
+      what: say(taken === 0 ? 'undone/no snapshot' : 'undone/snapshot', { log: left.what, server }),
+    };
   }
 
   protected override get recoveryMs(): number {

@@ -39,6 +39,8 @@ const ENGLISH = {
   // What a quiet period left undone.
   'undone/acquire': '{client} is still waiting for the lock {lock}, although no client has it',
   'undone/release': "{client}'s release of the lock {lock} still hasn't returned",
+  'undone/no snapshot': "{log}. {server} hasn't called raft.snapshot since it booted",
+  'undone/snapshot': '{log}. {server} has called raft.snapshot before, but not for these entries',
   'undone/task': "{client} still hasn't finished the operations that it began earlier",
   // Client events.
   'its outcome': '{operation}: outcome unknown',

@@ -23,6 +23,8 @@ export const KV: Translation<typeof ENGLISH> = {
   told: '得到回复（{what}）',
   'undone/acquire': '锁 {lock} 没有持有者，{client} 却仍在等待它',
   'undone/release': '{client} 释放锁 {lock} 的调用仍未返回',
+  'undone/no snapshot': '{log}。{server} 启动以来从未调用过 raft.snapshot',
+  'undone/snapshot': '{log}。{server} 以前调用过 raft.snapshot，但没有覆盖这些条目',
   'undone/task': '{client} 仍未完成先前发起的操作',
   'its outcome': '{operation}：结果未知',
   'another version': '版本不符',
