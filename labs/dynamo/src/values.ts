@@ -43,10 +43,15 @@ export function idOf(value: string): string {
 
 /** Returns the ids that appear anywhere in some plain data, without their padding. */
 export function idsIn(data: unknown): string[] {
-  if (typeof data === 'string') return data.match(ID) ?? [];
-  if (typeof data !== 'object' || data === null || ArrayBuffer.isView(data)) return [];
-  const parts = Symbol.iterator in data ? [...(data as Iterable<unknown>)] : Object.entries(data).flat();
-  return parts.flatMap(idsIn);
+  const ids: string[] = [];
+  const search = (part: unknown): void => {
+    if (typeof part === 'string' && part.includes('<v')) ids.push(...(part.match(ID) ?? []));
+    if (typeof part !== 'object' || part === null || ArrayBuffer.isView(part)) return;
+    if (Symbol.iterator in part) for (const item of part as Iterable<unknown>) search(item);
+    else for (const entry of Object.entries(part)) search(entry);
+  };
+  search(data);
+  return ids;
 }
 
 /** Abbreviates the padding of a long key, which would otherwise fill several lines of a report. */

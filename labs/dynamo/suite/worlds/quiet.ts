@@ -8,43 +8,53 @@ import { EMPTY_BYTES, SETTLE_MS } from '../shared/limits.ts';
 import { below, forCluster, reboot } from '../shared/steps.ts';
 
 /*
- * Each round creates some keys, may replace them, and removes them. Every one of those changes meets the round's
- * event, and a quiet period follows at once. So no later request or restart can finish the servers' work for them.
+ * Each round creates some keys, may replace them, and removes them. Every one of those changes meets one event, and a
+ * quiet period follows at once. So no later request or restart can finish the servers' work for them.
  */
 
 /** The last thing that happens before a quiet period. */
 type LastEvent = keyof typeof EVENTS;
 
+type Kind = 'create' | 'replace' | 'remove';
+
 /** What a part has taught. */
 export interface Scope {
+  /** What each round must have. `any` stands for one of `events`, and is the default for `create` and `remove`. */
+  readonly aims: readonly Aim[];
+  /** There are as many as the aims leave open, so every run has each of them. */
   readonly events: readonly LastEvent[];
-  /** The size of a large round. */
-  readonly manyKeys: number;
   readonly deletesTombstones?: true;
   readonly usesData?: true;
 }
 
+type Aim = Partial<Pick<Round, 'keys' | 'type'> & Record<Kind, LastEvent | 'any'>>;
+
 const ROUND = {
   /** The position of the member that accepts the writes. */
   writer: [0, 1, 2, 3],
-  keys: [1, 1, 2, 4],
-  /** Whether clients replace the values before they remove them. */
-  replaces: [false, false, true],
+  keys: [2, 2, 3, 4],
+  type: ['counter', 'set', 'register'],
+} as const;
+
+const CHANGE = {
   /** Whether one server stays away for a first quiet period. */
-  hasAbsent: [false, false, true],
+  hasAbsent: [false, false, false, true],
   idleMs: [0, 1500, 6000],
   outageMs: [300, 2000],
   /** The time from a write to the next event. It's shorter than the slowest round trip. */
   gapMs: [10, 60, 130],
   /** The time from a write to a late restart. Tombstones are waiting to be deleted then. */
   lateMs: [2000, 4500],
-  type: ['counter', 'set', 'register'],
 } as const;
 
-interface Round extends Omit<Drawn<typeof ROUND>, 'keys' | 'outageMs'> {
+interface Change extends Drawn<typeof CHANGE> {
+  readonly kind: Kind;
   readonly event: LastEvent;
+}
+
+interface Round extends Omit<Drawn<typeof ROUND>, 'keys'> {
   readonly keys: number;
-  readonly outageMs: number;
+  readonly changes: readonly Change[];
 }
 
 /** A whole run. */
@@ -59,29 +69,30 @@ const SPREAD_MS = 1000;
 const SLOW_LINK_MS = 70;
 const STALLED = disk({ writeMs: [3000, 3000], survival: 0 });
 /** So many keys of a round have names that exceed the limit for an empty disk. Any of their tombstones shows. */
-const MARKED = { keys: 4, bytes: 1500 };
+const MARKED = { keys: 2, bytes: 1500 };
 
-/** Draws a run, which has each of a part's events in a random order. */
-export function drawQuietRounds(draw: Draw, { events, manyKeys, usesData }: Scope): Round[] {
-  const aims: Partial<Round>[] = [
-    { event: 'heal', keys: manyKeys, outageMs: 300 },
-    { event: 'lost replies', keys: manyKeys },
-    { event: 'heal', keys: 1, outageMs: LONG_OUTAGE_MS, replaces: false, hasAbsent: false },
-    ...(usesData ? ROUND.type.map((type) => ({ type })) : [{ replaces: true }]),
-    // The spare servers last for only a few changes of members.
-    ...events.map((event) => (event.endsWith('leaves') ? { event, keys: 1, replaces: false } : { event })),
-  ];
-  const rounds = aims.map((aim): Round => ({ event: 'write', ...drawEach(draw, ROUND), ...aim }));
+/** Draws the rounds of a run, in a random order. */
+export function drawQuietRounds(draw: Draw, { aims, events }: Scope): Round[] {
+  const unused = draw.sample(events, events.length);
+  const drawChange = (kind: Kind, event: LastEvent | 'any'): Change => ({
+    ...drawEach(draw, CHANGE),
+    kind,
+    event: event === 'any' ? (unused.pop() ?? 'write') : event,
+  });
+  const rounds = aims.map(({ create = 'any', replace, remove = 'any', ...fixed }): Round => {
+    const changes = [
+      drawChange('create', create),
+      ...(replace === undefined ? [] : [drawChange('replace', replace)]),
+      drawChange('remove', remove),
+    ];
+    return { ...drawEach(draw, ROUND), ...fixed, changes };
+  });
   return draw.sample(rounds, rounds.length);
 }
 
-type Change = 'create' | 'replace' | 'remove';
-
 /** One change to a round's keys, as an event sees it. */
-interface Scene {
+interface Scene extends Change {
   readonly cluster: Cluster;
-  readonly round: Round;
-  readonly change: Change;
   readonly members: readonly NodeId[];
   /** The writer, and as many other members as it needs for a quorum. */
   readonly near: readonly NodeId[];
@@ -89,60 +100,65 @@ interface Scene {
   readonly far: readonly NodeId[];
   /** Changes all of the round's keys, or those from `from` up to `to`. */
   readonly write: (from?: number, to?: number) => Promise<void>;
-  /** Tells one member that `leaver` leaves. Returns that member. */
+  /** Tells one member that a spare server replaces `leaver`. Returns that member. */
   readonly dismiss: (leaver: NodeId) => Promise<NodeId>;
-  /** Returns the last spare server, which is reserved for a short stay. */
-  readonly takeVisitor: () => NodeId;
+  /** Returns a server that has never been a member, and is about to join. */
+  readonly takeSpare: () => NodeId;
 }
 
 /** Each event makes the change under its own faults. It may return the servers that must stay away at first. */
 const EVENTS = {
-  async write({ cluster, round, write }: Scene) {
-    await cluster.sleep(round.idleMs);
+  async write({ cluster, idleMs, write }: Scene) {
+    await cluster.sleep(idleMs);
     await write();
   },
-  async 'write during a send'({ cluster, round, write }: Scene) {
+  async 'write during a send'({ cluster, gapMs, write }: Scene) {
     cluster.network.use(uniformDelay(SLOW_LINK_MS, SLOW_LINK_MS));
-    const second = cluster.sleep(round.gapMs).then(() => write(1));
+    const second = cluster.sleep(gapMs).then(() => write(1));
     await Promise.all([write(0, 1), second]);
   },
-  async heal({ cluster, round, near, write }: Scene) {
+  async heal({ cluster, outageMs, near, write }: Scene) {
     cluster.split(near);
     await write();
-    await cluster.sleep(round.outageMs);
+    await cluster.sleep(outageMs);
   },
-  async 'lost replies'({ cluster, round, near, far, write }: Scene) {
+  async 'long outage'({ cluster, near, write }: Scene) {
+    cluster.split(near);
+    await write();
+    await cluster.sleep(LONG_OUTAGE_MS);
+  },
+  async 'lost replies'({ cluster, outageMs, near, far, write }: Scene) {
     for (const from of far) for (const to of near) cluster.network.block(from, to);
     await write();
-    await cluster.sleep(round.outageMs);
+    await cluster.sleep(outageMs);
   },
-  async 'interrupted spread'({ cluster, round, write }: Scene) {
+  async 'interrupted spread'({ cluster, gapMs, outageMs, write }: Scene) {
     cluster.network.use(uniformDelay(0, SLOW_LINK_MS));
     await write();
-    await cluster.sleep(2 * round.gapMs);
+    await cluster.sleep(2 * gapMs);
     cluster.network.partition();
-    await cluster.sleep(round.outageMs);
+    await cluster.sleep(outageMs);
   },
-  async 'sender restarts'({ cluster, round, near, write }: Scene) {
+  async 'sender restarts'({ cluster, outageMs, near, write }: Scene) {
     cluster.split(near);
     await write();
     await reboot(cluster, near);
-    await cluster.sleep(round.outageMs);
+    await cluster.sleep(outageMs);
   },
-  async 'receivers crash'({ cluster, round, far, write }: Scene) {
+  async 'receivers crash'({ cluster, outageMs, far, write }: Scene) {
     for (const server of far) cluster.world.useDisk(server, STALLED);
     await write();
-    await cluster.sleep(round.outageMs);
+    await cluster.sleep(outageMs);
     cluster.crash(...far);
   },
-  async 'power failure'({ cluster, round, write }: Scene) {
+  async 'power failure'({ cluster, gapMs, write }: Scene) {
     await write();
-    await cluster.sleep(round.gapMs);
+    await cluster.sleep(gapMs);
     cluster.crash(...cluster.servers);
   },
-  async 'late restart'({ cluster, round, write }: Scene) {
+  async 'late restart'({ cluster, lateMs, write }: Scene) {
     await write();
-    await cluster.sleep(round.lateMs);
+    await cluster.sleep(lateMs);
     cluster.crash(...cluster.servers);
   },
   async 'sender stays down'({ cluster, near, far, write }: Scene) {
@@ -153,29 +169,27 @@ const EVENTS = {
     cluster.crash(...near);
     return near;
   },
-  async 'member leaves'({ cluster, change, members, write, dismiss }: Scene) {
+  async 'member leaves'({ cluster, members, write, dismiss }: Scene) {
     await write();
-    if (change !== 'create') return;
     await cluster.quiet();
     await dismiss(byDiskUse(cluster, members).at(-1) ?? '');
   },
-  async 'absent member leaves'({ cluster, round, far, write, dismiss }: Scene) {
+  async 'absent member leaves'({ cluster, outageMs, far, write, dismiss }: Scene) {
     const leaver = far[0] ?? '';
     cluster.split([leaver]);
     await write();
     // By then, the tombstones wait only for the leaver.
     await cluster.sleep(SPREAD_MS);
     await reboot(cluster, [await dismiss(leaver)]);
-    await cluster.sleep(round.outageMs);
+    await cluster.sleep(outageMs);
   },
-  async 'visitor leaves'({ cluster, change, members, write, takeVisitor }: Scene) {
+  async 'visitor leaves'({ cluster, members, write, takeSpare }: Scene) {
     await write();
-    if (change !== 'create') return;
     // Most servers get the change in which the visitor leaves before the one in which it joins.
     const [first = '', second = ''] = members;
     cluster.split([first]);
     await cluster.world.uncut(async () => {
-      await cluster.setMembers(first, [...members, takeVisitor()], cluster.changes.length + 1);
+      await cluster.setMembers(first, [...members, takeSpare()], cluster.changes.length + 1);
       await cluster.setMembers(second, members, cluster.changes.length + 1);
     });
     await cluster.sleep(SPREAD_MS);
@@ -193,8 +207,7 @@ export class QuietRounds {
   readonly #scope: Scope;
   readonly #settings: DynamoSettings;
   /** The servers that have never been members. */
-  readonly #spare: Set<NodeId>;
-  readonly #visitor: NodeId;
+  readonly #spare: NodeId[];
   /** The last read of each key. */
   readonly #looks = new Map<string, Look | undefined>();
   #members: readonly NodeId[];
@@ -204,8 +217,7 @@ export class QuietRounds {
     this.#scope = scope;
     this.#settings = cluster.world.settings;
     this.#members = this.#settings.members ?? cluster.servers;
-    this.#spare = new Set(cluster.servers).difference(new Set(this.#members));
-    this.#visitor = cluster.servers.at(-1) ?? '';
+    this.#spare = cluster.servers.filter((server) => !this.#members.includes(server));
   }
 
   async play(rounds: readonly Round[]): Promise<void> {
@@ -213,12 +225,8 @@ export class QuietRounds {
     this.#cluster.patience = { withinMs: SETTLE_MS, everyMs: 5 };
     await this.#cluster.ready();
     for (const [number, round] of rounds.entries()) {
-      // A second key gives a write something to overlap with.
-      const count = round.event === 'write during a send' ? round.keys + 1 : round.keys;
-      const keys = below(count).map((i) => this.#nameOf(number, i));
-      await this.#change(round, keys, 'create');
-      if (round.replaces) await this.#change(round, keys, 'replace');
-      await this.#change(round, keys, 'remove');
+      const keys = below(round.keys).map((i) => this.#nameOf(number, i));
+      for (const change of round.changes) await this.#change(round, keys, change);
     }
   }
 
@@ -234,25 +242,21 @@ export class QuietRounds {
     const [writer = ''] = near;
     const far = [...this.#members, ...this.#spare].filter((server) => !near.includes(server));
     const write = async (from?: number, to?: number): Promise<void> => {
-      await Promise.all(keys.slice(from, to).map((key) => this.#write(writer, key, change, round)));
+      await Promise.all(keys.slice(from, to).map((key) => this.#write(writer, key, change.kind, round)));
     };
     const changes = cluster.changes.length;
-    const away = await EVENTS[round.event]({
+    const away = await EVENTS[change.event]({
+      ...change,
       cluster,
-      round,
-      change,
       members: this.#members,
       near,
       far,
       write,
       dismiss: (leaver) => this.#dismiss(leaver),
-      takeVisitor: () => {
-        this.#spare.delete(this.#visitor);
-        return this.#visitor;
-      },
+      takeSpare: () => this.#spare.shift() ?? '',
     });
     // A server that leaves must be able to reach all others.
-    const mayBeAbsent = round.hasAbsent && cluster.changes.length === changes;
+    const mayBeAbsent = change.hasAbsent && cluster.changes.length === changes;
     const without = away ?? (mayBeAbsent ? cluster.draw.sample(far, 1) : []);
     if (without.length > 0) {
       await cluster.quiet({ without });
@@ -260,28 +264,28 @@ export class QuietRounds {
       const others = far.filter((server) => !without.includes(server));
       if (copies === undefined) await this.#probe(others.at(-1) ?? '', keys);
     }
-    await this.#finish(change);
+    await this.#finish(change.kind);
     const lagging = without.length > 0 && away === undefined ? without : far;
     const askable = lagging.filter((server) => this.#members.includes(server));
     await this.#probe(cluster.draw.pick(askable.length > 0 ? askable : this.#members), keys);
   }
 
   /** Has the quiet period in which all servers take part, and must finish all their work. */
-  async #finish(change: Change): Promise<void> {
+  async #finish(kind: Kind): Promise<void> {
     const cluster = this.#cluster;
     await cluster.quiet();
     for (const server of cluster.servers)
-      if (!this.#members.includes(server) && !this.#spare.has(server)) cluster.retire(server);
+      if (!this.#members.includes(server) && !this.#spare.includes(server)) cluster.retire(server);
     if (this.#scope.usesData) return;
     await cluster.dropExtraCopies();
-    if (change === 'remove' && this.#scope.deletesTombstones)
+    if (kind === 'remove' && this.#scope.deletesTombstones)
       await cluster.dropTombstones(forCluster(cluster, EMPTY_BYTES));
   }
 
-  #write(server: NodeId, key: string, change: Change, { type }: Round): Promise<void> {
+  #write(server: NodeId, key: string, kind: Kind, { type }: Round): Promise<void> {
     const cluster = this.#cluster;
-    if (this.#scope.usesData) return cluster.update(server, key, updateOf(type, change));
-    return cluster[change === 'remove' ? 'remove' : 'put'](server, key, this.#looks.get(key));
+    if (this.#scope.usesData) return cluster.update(server, key, updateOf(type, kind));
+    return cluster[kind === 'remove' ? 'remove' : 'put'](server, key, this.#looks.get(key));
   }
 
   /** Reads the keys on one server. If it should have all keys itself, it's cut off first. */
@@ -302,15 +306,13 @@ export class QuietRounds {
     const cluster = this.#cluster;
     const staying = this.#members.filter((server) => server !== leaver);
     const [informed = ''] = byDiskUse(cluster, staying);
-    const joining = [...this.#spare].filter((server) => server !== this.#visitor).slice(0, 1);
-    for (const server of joining) this.#spare.delete(server);
-    this.#members = [...staying, ...joining];
+    this.#members = [...staying, ...this.#spare.splice(0, 1)];
     await cluster.world.uncut(() => cluster.setMembers(informed, this.#members, cluster.changes.length + 1));
     return informed;
   }
 }
 
-function updateOf(type: Round['type'], change: Change): DynamoUpdate {
+function updateOf(type: Round['type'], change: Kind): DynamoUpdate {
   if (type === 'register') return { kind: 'assign', value: change };
   if (type === 'set') return { kind: change === 'remove' ? 'erase' : 'insert', member: 'lamp' };
   return { kind: 'add', amount: change === 'remove' ? -3 : 3 };

@@ -243,34 +243,62 @@ function quietTest(part: string, scope: Scope, options: readonly DynamoSettings[
       '(§4.6, §4.7). If this test fails, look for work that only a request or a boot starts, or a retry that stops.',
     points: 1,
     servers: part === 'C' ? 7 : 3,
-    timeLimitMs: 2 * TIME_LIMIT_MS,
+    timeLimitMs: TIME_LIMIT_MS,
     plan: (draw) => ({ options: draw.pick(options), rounds: drawQuietRounds(draw, scope) }),
     world: (plan) => ({ settings: { ...plan.options } }),
     run: (cluster, { rounds }) => new QuietRounds(cluster, scope).play(rounds),
   });
 }
 
-const FAULTS = ['write during a send', 'interrupted spread', 'sender restarts', 'receivers crash'] as const;
-const WITH_ALL_KEYS = [...FAULTS, 'power failure', 'sender stays down'] as const;
+const FAULTS = ['write during a send', 'interrupted spread', 'sender restarts'] as const;
+/** These events assume that every server holds every key. */
+const CRASHES = ['power failure', 'sender stays down'] as const;
 
 /** The tests in which the servers must finish their work without a request, by part. */
 export const quietWorlds = {
-  A: quietTest('A', { events: WITH_ALL_KEYS, manyKeys: 130 }),
-  B: quietTest('B', { events: [...WITH_ALL_KEYS, 'late restart'], manyKeys: 30, deletesTombstones: true }),
+  A: quietTest('A', {
+    aims: [
+      { create: 'write', replace: 'any', remove: 'write' },
+      { create: 'heal', keys: 130 },
+      { create: 'long outage' },
+      {},
+      {},
+    ],
+    events: [...FAULTS, ...CRASHES, 'lost replies', 'receivers crash'],
+  }),
+  B: quietTest('B', {
+    aims: [{ remove: 'write' }, { remove: 'late restart' }, {}, {}],
+    events: [...FAULTS, ...CRASHES, 'lost replies'],
+    deletesTombstones: true,
+  }),
   C: quietTest(
     'C',
     {
-      events: [...FAULTS, 'member leaves', 'absent member leaves', 'visitor leaves'],
-      manyKeys: 30,
+      aims: [
+        { create: 'member leaves', remove: 'write', keys: 1 },
+        { create: 'visitor leaves' },
+        { create: 'lost replies', keys: 30 },
+        { remove: 'absent member leaves' },
+        {},
+      ],
+      events: [...FAULTS, 'heal', 'receivers crash'],
       deletesTombstones: true,
     },
     WITH_SPARES.filter(({ copies }) => copies > 1),
   ),
-  D: quietTest('D', { events: WITH_ALL_KEYS, manyKeys: 30, usesData: true }),
+  D: quietTest('D', {
+    aims: [
+      { type: 'counter', create: 'write' },
+      { type: 'set', remove: 'write' },
+      { type: 'register', create: 'write' },
+      {},
+    ],
+    events: [...FAULTS, ...CRASHES],
+    usesData: true,
+  }),
 };
 
 const { about } = quietWorlds.A;
-const outageMs = [300, 2000];
 
 /** The same for the steps before those tests, limited to what each step has taught. */
 export const earlyQuietWorlds = {
@@ -280,14 +308,16 @@ export const earlyQuietWorlds = {
     about,
     only: {
       options: WITH_SPARES.filter(({ copies, quorum }) => copies > 1 && quorum === 1),
-      rounds: { length: 3, keys: [4], outageMs, event: ['heal', 'lost replies', ...FAULTS] },
+      rounds: { length: 2, keys: [4], changes: { event: ['heal', 'lost replies', ...FAULTS] } },
     },
   }),
   set: limitTest<Cluster, QuietPlan>(quietWorlds.D, {
     id: 'dynamo/D/set-worlds',
     title: 'Inserts and erases spread without requests',
     about,
-    only: { rounds: { length: 3, outageMs, type: ['set'], event: ['write', 'heal', 'write during a send'] } },
+    only: {
+      rounds: { length: 1, type: ['set'], changes: { event: ['write', 'heal', 'write during a send'] } },
+    },
   }),
 };
 
