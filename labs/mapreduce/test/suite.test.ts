@@ -25,7 +25,7 @@ async function runStarter(): Promise<readonly Row[]> {
 }
 
 // The reference passes every test; LOCKSTEP_SEED, LOCKSTEP_SEEDS and LOCKSTEP_FULL choose the seeds.
-await suiteTests('mapreduce', { afterAll, describe, test }, { isSample: true });
+await suiteTests('mapreduce', { afterAll, describe, test }, { isSample: true, hasQuietPeriods: true });
 
 describe('the lab', () => {
   it('gives a hundred points', () => {

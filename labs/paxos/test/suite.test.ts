@@ -1,4 +1,4 @@
 import { suiteTests } from '@lockstep/test-harness/vitest';
 import { afterAll, describe, test } from 'vitest';
 
-await suiteTests('paxos', { afterAll, describe, test }, { isSample: true });
+await suiteTests('paxos', { afterAll, describe, test }, { isSample: true, hasQuietPeriods: true });

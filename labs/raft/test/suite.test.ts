@@ -4,7 +4,7 @@ import { suiteTests } from '@lockstep/test-harness/vitest';
 import { afterAll, describe, expect, test } from 'vitest';
 
 // The reference passes every test; LOCKSTEP_SEED, LOCKSTEP_SEEDS and LOCKSTEP_FULL choose the seeds.
-await suiteTests('raft', { afterAll, describe, test }, { isSample: true });
+await suiteTests('raft', { afterAll, describe, test }, { isSample: true, hasQuietPeriods: true });
 
 test('the starter fails every test, for it says itself that it is not written yet', async () => {
   const [lab] = await discoverLabs('raft');

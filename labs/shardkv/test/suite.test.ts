@@ -1,4 +1,4 @@
 import { suiteTests } from '@lockstep/test-harness/vitest';
 import { afterAll, describe, test } from 'vitest';
 
-await suiteTests('shardkv', { afterAll, describe, test }, { isSample: true });
+await suiteTests('shardkv', { afterAll, describe, test }, { isSample: true, hasQuietPeriods: true });

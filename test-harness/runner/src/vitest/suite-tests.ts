@@ -33,6 +33,8 @@ export interface SuiteTestsOptions {
   readonly impl?: string;
   /** Runs only the first of the lab's general tests, which are slow, except in CI or if seeds or tests are chosen. */
   readonly isSample?: boolean;
+  /** Demands a quiet period in each run of a general or searched test. */
+  readonly hasQuietPeriods?: boolean;
 }
 
 /** How many seeds a full run gives each test. */
@@ -56,7 +58,7 @@ const SEED_TIMEOUT_MS = 60_000;
 export async function suiteTests(
   labId: string,
   { afterAll, describe, test }: SuiteVitest,
-  { impl, isSample = false }: SuiteTestsOptions = {},
+  { impl, isSample = false, hasQuietPeriods = false }: SuiteTestsOptions = {},
 ): Promise<void> {
   const labs = await discoverLabs(labId);
   const lab = labById(labs, labId);
@@ -77,6 +79,7 @@ export async function suiteTests(
       // The reference must reach even the optional situations. Otherwise we wouldn't know that the test works.
       const complaint =
         judge(lab, one, outcome, impl === undefined ? [] : one.avoidable) ??
+        (hasQuietPeriods ? missingQuietPeriod(lab, one, outcome.rows) : undefined) ??
         (pinned && changedHash(lab, pinned, outcome.rows));
       if (complaint === undefined) return;
       // Without the folder, the command would test the reference, and pass.
@@ -170,6 +173,13 @@ export function judge(
     }
   }
   return undefined;
+}
+
+/** Names a run of a general or searched test in which requests or faults may have hidden a bug of progress. */
+export function missingQuietPeriod(lab: LabInfo, test: TestInfo, rows: readonly Row[]): string | undefined {
+  if (test.general !== true && lab.searched?.some(({ id }) => id === test.id) !== true) return undefined;
+  const busy = rows.find(({ quietPeriods }) => quietPeriods === undefined);
+  return busy && `seed ${busy.seed} had no quiet period, or another thread of the script disturbed it`;
 }
 
 function describeFailure(lab: LabInfo, row: Row, failed: number, total: number): string {

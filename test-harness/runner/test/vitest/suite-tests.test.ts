@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LabInfo, Row, TestInfo } from '../../src/index.ts';
 import { failedRow } from '../../src/run/failed-row.ts';
-import { judge, seedsFrom } from '../../src/vitest/suite-tests.ts';
+import { judge, missingQuietPeriod, seedsFrom } from '../../src/vitest/suite-tests.ts';
 import { echoLab } from '../run/echo.ts';
 
 function rowOf(seed: string, ...reached: string[]): Row {
@@ -70,5 +70,14 @@ describe('suites as vitest tests', () => {
     expect(judge(lab, test, { rows })).toBe('void: 1 of 3 seeds reached "race", which 2 must');
     expect(judge(lab, test, { rows: rows.slice(0, 2) })).toBeUndefined();
     expect(judge(lab, test, { rows: [rowOf('1')] })).toBe('void: seed 1 never reached "crash"');
+  });
+
+  it('name the seed of a general or searched test that had no quiet period', async () => {
+    const [lab, test] = await labAndTest({});
+    const rows = [{ ...rowOf('1'), quietPeriods: 2 }, rowOf('2')];
+    expect(missingQuietPeriod(lab, test, rows)).toBeUndefined();
+    expect(missingQuietPeriod(lab, { ...test, general: true }, rows)).toMatch(/^seed 2 had no quiet period/);
+    expect(missingQuietPeriod({ ...lab, searched: [test] }, test, rows)).toMatch(/^seed 2 /);
+    expect(missingQuietPeriod(lab, { ...test, general: true }, rows.slice(0, 1))).toBeUndefined();
   });
 });
