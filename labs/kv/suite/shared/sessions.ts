@@ -20,9 +20,12 @@ export async function unheard(
   });
   const begun = await cluster.begin(deaf, 'appends that are not heard', async (machine) => {
     const clerk = kept.get(machine) ?? machine.makeClerk();
-    await Promise.all(
-      Array.from({ length: 3 }, () => forgiving(() => clerk.append(`k${2 * round}`, cluster.token()))),
-    );
+    const append = async (turn: number): Promise<unknown> => {
+      // A clerk may send the appends of one turn together. So after the first round, they start one by one.
+      if (round > 0) await machine.sleep(turn);
+      return forgiving(() => clerk.append(`k${2 * round}`, cluster.token()));
+    };
+    await Promise.all([0, 1, 2].map(append));
   });
   for (const server of cluster.servers) cluster.network.block(server, deaf);
   await cluster.sleep(ELECTION_MS);
