@@ -1,6 +1,7 @@
 import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { scaledWorlds } from '../scale/tests.ts';
+import { quietWorlds } from '../worlds/quiet.ts';
 import { roundWorlds } from '../worlds/rounds.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { swarm } from '../worlds/swarm.ts';
@@ -81,6 +82,7 @@ export const partE = definePart<Cluster>({
     busyCosts,
     repairWorlds,
     unevenSnapshotWorlds,
+    quietWorlds.E,
     ...singleFaultWorlds,
     ...drawnWorlds,
     ...scaledWorlds,

@@ -10,3 +10,5 @@ export const STORED_MS = 30;
 export const WRITTEN_MS = 200;
 /** A follower that is disconnected for this long doesn't start an election. */
 export const AWAY_MS = 40;
+/** A write that takes this long finishes after the other servers have replied, and before any timeout. */
+export const SLOW_WRITE_MS = 20;

@@ -27,6 +27,8 @@ export interface Taught {
   readonly absences: readonly ('cut' | 'down')[];
   /** Where the leader's snapshot ends. If that is the log's end, no entry follows that could wake a follower. */
   readonly snapshots: readonly ('none' | 'at the end' | 'before the end')[];
+  /** What slows down the only server that can win an election; see heirs.ts. */
+  readonly delays: readonly ('nothing' | 'slow disk' | 'pause')[];
 }
 
 const LAST_COMMANDS = {
@@ -67,8 +69,20 @@ export interface CatchUpRound extends Drawn<typeof CATCH_UP> {
   readonly snapshot: Taught['snapshots'][number];
 }
 
+const ROLES = ['voter', 'candidate', 'leader'] as const;
+const NEWS = ['request', 'reply'] as const;
+
+/** A round in which only one server can win the next election, and has just lost its term. */
+export interface HeirRound {
+  readonly kind: 'heir';
+  readonly role: (typeof ROLES)[number];
+  /** How it most likely hears of the later term. */
+  readonly news: (typeof NEWS)[number];
+  readonly delay: Taught['delays'][number];
+}
+
 /** A round of a run. */
-export type QuietRound = CommandsRound | CatchUpRound;
+export type QuietRound = CommandsRound | CatchUpRound | HeirRound;
 
 /** Log replication. */
 export const REPLICATION: Taught = {
@@ -76,6 +90,7 @@ export const REPLICATION: Taught = {
   obstacles: ['nothing', 'nothing', 'lost requests', 'busy service'],
   absences: ['cut'],
   snapshots: ['none'],
+  delays: ['nothing'],
 };
 
 /** Persistence. */
@@ -84,6 +99,7 @@ export const PERSISTENCE: Taught = {
   obstacles: ['nothing', 'lost requests', 'slow disk', 'crash'],
   absences: ['down', 'down', 'cut'],
   snapshots: ['none'],
+  delays: ['slow disk'],
 };
 
 /** Log compaction. */
@@ -92,9 +108,19 @@ export const COMPACTION: Taught = {
   obstacles: ['nothing', 'lost requests', 'busy service', 'crash'],
   absences: ['down', 'cut'],
   snapshots: ['at the end', 'before the end'],
+  delays: [],
 };
 
-/** Returns a round for each combination that matters, in a random order. The seed picks everything else. */
+/** The races of part E. */
+export const HARDEST: Taught = {
+  endings: [],
+  obstacles: [],
+  absences: [],
+  snapshots: ['none'],
+  delays: ['slow disk', 'pause'],
+};
+
+/** Returns a round for each combination that matters. The seed picks their order, and everything else. */
 export function drawQuietRounds(draw: Draw, taught: Taught): QuietRound[] {
   const rounds: QuietRound[] = [];
   for (const ending of taught.endings) {
@@ -110,5 +136,8 @@ export function drawQuietRounds(draw: Draw, taught: Taught): QuietRound[] {
       }
     }
   }
-  return draw.sample(rounds, rounds.length);
+  const heirs = taught.delays.flatMap((delay) =>
+    ROLES.flatMap((role) => NEWS.map((news): HeirRound => ({ kind: 'heir', role, news, delay }))),
+  );
+  return [...draw.sample(rounds, rounds.length), ...draw.sample(heirs, heirs.length)];
 }

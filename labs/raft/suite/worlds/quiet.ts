@@ -11,16 +11,15 @@ import { MAX_HEARTBEAT_MS, MAX_TIMEOUT_MS } from '../shared/limits.ts';
 import { losingLarge, reliable } from '../shared/networks.ts';
 import { demandSnapshot, hasRestoredSnapshot, PADDING } from '../shared/snapshots.ts';
 import { waitAtMost } from '../shared/staging.ts';
-import { AWAY_MS, STORED_MS, WRITTEN_MS } from '../shared/timing.ts';
-import { COMPACTION, drawQuietRounds, PERSISTENCE, REPLICATION } from './quiet-plan.ts';
+import { AWAY_MS, SLOW_WRITE_MS, STORED_MS, WRITTEN_MS } from '../shared/timing.ts';
+import { playHeir } from './heirs.ts';
+import { COMPACTION, drawQuietRounds, HARDEST, PERSISTENCE, REPLICATION } from './quiet-plan.ts';
 import type { CatchUpRound, CommandsRound, Ending, QuietRound, Taught } from './quiet-plan.ts';
 
 const CAUGHT_UP = 'a server that was behind caught up without a new command';
 
 /** A request with a command of this size is larger than a heartbeat. */
 const LARGE_BYTES = 300;
-/** A write that takes this long finishes after the other servers have replied, and before any timeout. */
-const SLOW_WRITE_MS = 20;
 
 /** The servers of a round that can reach each other, and a function that gives the leader the round's commands. */
 interface Scene {
@@ -206,13 +205,18 @@ async function comeBack(cluster: Cluster, server: NodeId, { obstacle }: CatchUpR
   if (obstacle === 'busy service') await hurry(cluster, server);
 }
 
+/** Returns the servers that stay away. */
+function playRound(cluster: Cluster, round: QuietRound): Promise<NodeId[]> {
+  if (round.kind === 'heir') return playHeir(cluster, round);
+  return round.kind === 'catch up' ? playCatchUp(cluster, round) : playCommands(cluster, round);
+}
+
 async function play(cluster: Cluster, rounds: readonly QuietRound[]): Promise<void> {
   for (const round of rounds) {
-    const isCatchUp = round.kind === 'catch up';
-    const without = await (isCatchUp ? playCatchUp(cluster, round) : playCommands(cluster, round));
+    const without = await playRound(cluster, round);
     if (without.length > 0) await cluster.quiet({ without });
     await cluster.quiet();
-    if (isCatchUp) cluster.reached(CAUGHT_UP);
+    if (round.kind !== 'commands') cluster.reached(CAUGHT_UP);
   }
   await cluster.agree('last');
   // Code that ignores snapshots can't get them wrong, so it must show that it uses them.
@@ -259,4 +263,13 @@ export const quietWorlds = {
     'Snapshots arrive without a new command',
     'In most rounds, a server returns and needs a snapshot, which may cover the whole log.',
   ),
+  E: {
+    ...quietTest(
+      'E',
+      HARDEST,
+      'The only server that can win stands again',
+      'In each round, only one server of the majority has the whole log, and its term ends while it writes or is paused.',
+    ),
+    points: 0,
+  },
 };

@@ -49,7 +49,7 @@ const listed = rulesFrom('raft', [
       E/worlds E/succession-worlds E/disk-worlds E/repair-worlds search/repair-worlds search/worlds
       search/succession-worlds search/disk-worlds search/events C/overlapping-writes E/single-fault-worlds
       E/round-worlds C/vote-after-term C/slow-disk C/learned-term C/kept-term E/leads-twice C/minority-entry
-      C/quiet-worlds`,
+      C/quiet-worlds E/quiet-worlds`,
   },
   {
     use: 'safety',
