@@ -55,11 +55,13 @@ interface Round extends Drawn<typeof SIZES> {
   readonly troubles: readonly Trouble[];
   /** If true, the troubles begin only after the last request has arrived, so they hit the end of the guest's work. */
   readonly isLate: boolean;
+  /** If true, the guest ignores the packets. So no entry follows theirs, such as a timer's, to make up for a loss. */
+  readonly isJunk?: boolean;
   readonly failure?: Failure;
 }
 
 /** The part of a round that comes before its failure. */
-type Load = Pick<Round, 'requests' | 'work' | 'gapMs' | 'troubles' | 'isLate' | 'lastsMs'>;
+type Load = Pick<Round, 'requests' | 'work' | 'gapMs' | 'troubles' | 'isLate' | 'isJunk' | 'lastsMs'>;
 
 interface Plan {
   readonly guest: Guest;
@@ -71,7 +73,7 @@ interface Plan {
 interface Syllabus {
   readonly guests: readonly Guest[];
   readonly maxLag: number;
-  /** Each list gets two rounds without a failure. */
+  /** Each list gets three rounds without a failure. */
   readonly troubles: readonly (readonly Trouble[])[];
   /** Without spares, a run has only one of these. */
   readonly failures: readonly Failure[];
@@ -152,7 +154,11 @@ function drawPlan(draw: Draw, { guests, troubles, failures, complications, hasSp
     troubles: hit,
     isLate,
   });
-  const troubled = troubles.flatMap((hit) => [round(hit, false), round(hit, true)]);
+  const troubled = troubles.flatMap((hit) => [
+    round(hit, false),
+    round(hit, true),
+    { ...round(hit, false), requests: 1, isJunk: true },
+  ]);
   const chosen = draw.sample(failures, hasSpares ? failures.length : Math.min(1, failures.length));
   const failing = chosen.map((failure) => ({
     ...round(
@@ -201,14 +207,14 @@ function beginTrouble(stage: Stage, trouble: Trouble): void {
 /** Sends the round's requests amid its troubles. */
 async function disturb(
   stage: Stage,
-  { requests, work, gapMs, troubles, isLate, lastsMs }: Load,
+  { requests, work, gapMs, troubles, isLate, isJunk = false, lastsMs }: Load,
 ): Promise<void> {
   const { world } = stage.cluster;
   const begin = (): void => troubles.forEach((trouble) => beginTrouble(stage, trouble));
   if (!isLate) begin();
   for (let i = 1; i <= requests; i++) {
-    // The key/value guest arms its timer for such a request.
-    stage.send({ ...SMALL, kind: 'create', work: i === requests ? work : SMALL.work });
+    // The key/value guest arms its timer for a `create`.
+    stage.send({ ...SMALL, kind: isJunk ? 'junk' : 'create', work: i === requests ? work : SMALL.work });
     await world.sleep(gapMs + 0.2);
   }
   if (isLate) begin();
