@@ -1,5 +1,5 @@
 import type { DynamoUpdate, NodeId } from '@lockstep/api';
-import { disk, uniformDelay } from '@lockstep/test-harness/faults';
+import { disk, silentLoss, uniformDelay } from '@lockstep/test-harness/faults';
 import { drawEach, type Drawn } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { DynamoSettings, Look } from '../../src/boot.ts';
@@ -65,6 +65,7 @@ export interface QuietPlan {
 
 /** Long enough to exhaust a limited number of retries, or to let their pauses grow beyond the deadline. */
 const LONG_OUTAGE_MS = 40_000;
+const HEAVY_LOSS = { chance: 0.6, ms: 40_000 };
 const SPREAD_MS = 1000;
 const SLOW_LINK_MS = 70;
 const STALLED = disk({ writeMs: [3000, 3000], survival: 0 });
@@ -131,6 +132,14 @@ const EVENTS = {
     for (const from of far) for (const to of near) cluster.network.block(from, to);
     await write();
     await cluster.sleep(outageMs);
+  },
+  /** Many exchanges begin, and hardly any of those with several calls gets to its end. */
+  async 'heavy loss'({ cluster, near, write }: Scene) {
+    cluster.split(near);
+    await write();
+    cluster.network.use(silentLoss(HEAVY_LOSS.chance));
+    cluster.network.heal();
+    await cluster.sleep(HEAVY_LOSS.ms);
   },
   async 'interrupted spread'({ cluster, gapMs, outageMs, write }: Scene) {
     cluster.network.use(uniformDelay(0, SLOW_LINK_MS));

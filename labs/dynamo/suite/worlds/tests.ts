@@ -261,6 +261,7 @@ export const quietWorlds = {
       { create: 'write', replace: 'any', remove: 'write' },
       { create: 'heal', keys: 130 },
       { create: 'long outage' },
+      { create: 'heavy loss', remove: 'heavy loss' },
       {},
       {},
     ],
