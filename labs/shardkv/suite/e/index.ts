@@ -26,6 +26,7 @@ import { longWait } from './long-wait.ts';
 import { lostReply } from './lost-reply.ts';
 import { noController } from './no-controller.ts';
 import { noDeadlock } from './no-deadlock.ts';
+import { interruptedCleanup } from './interrupted-cleanup.ts';
 import { oldTransactions } from './old-transactions.ts';
 import { readAllShards } from './read-all-shards.ts';
 import { readOneShard } from './read-one-shard.ts';
@@ -52,6 +53,7 @@ export const partE = definePart<Cluster>({
     twoLeaders,
     lateBegins,
     oldTransactions,
+    interruptedCleanup,
     unreliableLoad,
     duplicates,
     bank,
