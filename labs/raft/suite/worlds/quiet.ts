@@ -268,7 +268,8 @@ export const quietWorlds = {
       'E',
       HARDEST,
       'The only server that can win stands again',
-      'In each round, only one server of the majority has the whole log, and its term ends while it writes or is paused.',
+      'In each round, only one server of the majority has the whole log, and its term ends while it writes ' +
+        'or is paused.',
     ),
     points: 0,
   },
