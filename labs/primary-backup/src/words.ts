@@ -257,7 +257,7 @@ const ENGLISH = {
   // What a quiet period left undone.
   'undone/successor': '{live} is gone, and its backup has not won epoch {epoch}',
   'undone/alone': '{live} has lost its backup, but has not won epoch {epoch} to continue alone',
-  'undone/address': "{live} is live, but has not taken the service's address",
+  'undone/address': "{live} holds the latest epoch, but has not taken the service's address",
   'undone/packets': "{live} has not sent {count} of the guest's packets",
   'undone/disk': 'the guest on {live} is still waiting for {count} of its disk requests',
   'undone/guest': '{live} is not running its guest, although the guest has work to do',

@@ -33,10 +33,12 @@ function lastActionOf(
   // A node that sends to everybody all the time is best described by what it sent to the other nodes in question.
   const concernsOthers = (fact: Fact<unknown>): boolean =>
     fact.kind !== 'sent' || others.length === 0 || others.includes(fact.to);
-  const last = facts.findLast((fact) => isAction(fact) && concernsOthers(fact)) ?? facts.findLast(isAction);
+  const latest = facts.findLast(isAction);
+  const last = facts.findLast((fact) => isAction(fact) && concernsOthers(fact)) ?? latest;
   const action = last && describeAction(last);
   if (action === undefined) return { sentence: say('last action/none', { node }) };
-  return { at: last, sentence: say('last action', { node, action }) };
+  const isLatest = last?.atMs === latest?.atMs;
+  return { at: last, sentence: say(isLatest ? 'last action' : 'last action/apart', { node, action }) };
 }
 
 function describeAction(fact: Fact<unknown>): Evidence['sentence'] | undefined {

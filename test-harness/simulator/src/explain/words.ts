@@ -18,6 +18,7 @@ export const EXPLAIN = sentences('explain', {
   'no explanation': 'Part of this report is missing because of a bug in Lockstep or the suite: {error}',
   // Quiet periods.
   'last action': "{node}'s last action: {action}",
+  'last action/apart': "{node}'s last action, apart from calls to other nodes: {action}",
   'last action/none': '{node} did nothing in this run.',
   'action/replied': "{node} answered {to}'s {method} with {reply}.",
   'action/wrote': '{node} wrote {keys, }.',

@@ -79,7 +79,7 @@ const ENGLISH = {
   'recovery/undone': 'After {seconds} s without faults or requests, {what}.{duty}{absent}',
   'duty/one': ' {actors, } should have acted.',
   'duty/some': ' One of {actors, } should have acted.',
-  'still away': ' The others must not wait for {without, }, which stayed away.',
+  'still away': ' The others had to manage without {without, }.',
   'undone/operation': '{client} is still waiting for the result of {operation}',
   'undone/log': "Raft's log still takes up {bytes} bytes on {server}, and the limit is {limit}",
   // Contract violations.

@@ -153,7 +153,7 @@ export const PRIMARY_BACKUP: Translation<typeof ENGLISH> = {
   'timers/late': '有个键本应在 {ttl} ms 后过期，但到期 {waited} ms 后仍然存在',
   'undone/successor': '{live} 已经不在，它的备节点却还没有赢得纪元 {epoch}',
   'undone/alone': '{live} 失去了备节点，却还没有赢得纪元 {epoch} 来独自运行',
-  'undone/address': '{live} 已经接管服务，却还没有通告服务地址',
+  'undone/address': '{live} 持有最新的纪元，却还没有通告服务地址',
   'undone/packets': '{live} 还有虚拟机程序的 {count} 个数据包没有发出',
   'undone/disk': '{live} 上的虚拟机程序还在等待 {count} 个磁盘请求',
   'undone/guest': '虚拟机程序还有工作要做，{live} 却没有运行它',

@@ -61,7 +61,7 @@ export const WORLD: Translation<typeof ENGLISH> = {
   'recovery/undone': '在没有故障和请求的 {seconds} s 之后，{what}。{duty}{absent}',
   'duty/one': '{actors、} 本应采取行动。',
   'duty/some': '{actors、} 之一本应采取行动。',
-  'still away': '{without、} 一直缺席，其他节点不能等待缺席者。',
+  'still away': '{without、} 一直缺席，其他节点必须自行完成工作。',
   'undone/operation': '{client} 仍在等待 {operation} 的结果',
   'undone/log': '{server} 上的 Raft 日志仍占用 {bytes} 字节，而上限是 {limit}',
   'progress/time': '测试在 {limit} s 虚拟时间内没有结束',
