@@ -217,8 +217,11 @@ export class Cluster extends ServerCluster<Driver> {
   override quiet({ without = [], withinMs = this.recoveryMs }: QuietOptions = {}): Promise<void> {
     return this.world.uncut(async () => {
       for (const server of this.#allBut(without)) this.world.repair(server);
-      await this.repair(without);
+      const repaired = this.repair(without);
+      const checkQuiet = this.world.expectQuiet();
+      await repaired;
       await this.converge({ without, withinMs });
+      checkQuiet();
     });
   }
 

@@ -89,6 +89,8 @@ export class Cluster extends StoreCluster<Driver, Client> {
     return this.draw.chance(0.5) ? this.drawMinority().filter((server) => server !== needed) : [];
   }
 
+  protected override readonly needsMajority = true;
+
   protected override undone(present: readonly NodeId[]): Undone | undefined {
     const handles = [...this.#boots].flatMap(([machine, client]) => {
       const hasCrashed = this.world.driver(client) !== machine;

@@ -373,6 +373,8 @@ export class Cluster extends ServerCluster<Driver> {
 
   // Quiet periods. The absent servers are cut off, so the connected ones are those that take part.
 
+  protected override readonly needsMajority = true;
+
   protected override undone(): Undone | undefined {
     return findUndone(this.#progress());
   }

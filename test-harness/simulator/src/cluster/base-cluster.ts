@@ -116,6 +116,9 @@ export abstract class BaseCluster<Driver> {
   quiet(options: QuietOptions = {}): Promise<void> {
     if (this.undone === undefined)
       throw new TypeError("this lab doesn't say what a quiet period must achieve");
+    const absent = this.peers.filter((node) => options.without?.includes(node) === true);
+    if (this.needsMajority && 2 * absent.length >= this.peers.length)
+      rejectInOwnTest('`without` must leave a majority of the servers, or nobody can do the work');
     return this.keepQuiet(options, (present) => this.undone?.(present));
   }
 
@@ -146,6 +149,9 @@ export abstract class BaseCluster<Driver> {
    */
   protected undone?(present: readonly NodeId[]): Undone | undefined;
 
+  /** True if the system owes no work unless a majority of its servers takes part. */
+  protected readonly needsMajority: boolean = false;
+
   /** How long the lab's handout gives a system to finish that work, in ms. */
   protected get recoveryMs(): number {
     return RECOVERY_MS;
@@ -173,7 +179,10 @@ export abstract class BaseCluster<Driver> {
       for (const node of without) world.network.disconnect(node);
       for (const node of world.nodes) if (!without.includes(node)) world.repair(node, this.quietDisk?.());
       for (const node of present) this.restart(node);
+      // A script that doesn't await the period goes on at the first `await` below.
+      const checkQuiet = world.expectQuiet();
       for (const node of present) await untilBooted(world, node);
+      checkQuiet();
       await world.quiet({ without, withinMs, undone: () => undone(present) });
     });
   }

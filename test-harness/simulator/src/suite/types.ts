@@ -414,6 +414,8 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
   repair(node: NodeId, disk?: DiskModel): void;
   /** Waits for a system to recover by itself. A cluster's `quiet` ends the faults first, and then calls this. */
   quiet(period: QuietPeriod): Promise<void>;
+  /** Returns a check that fails an own test if its script has caused a fault or sent a request since this call. */
+  expectQuiet(): () => void;
   /** Returns the bytes on a node's disk, in all scopes or in those that begin with `scope`. */
   diskBytes(node: NodeId, scope?: string): number;
   /** Returns the values on a node's disk, in all scopes. They aren't copies, so never change them. */

@@ -32,6 +32,17 @@ export function repairMachine(
   if (String(node.disk.model.name) !== String(disk.name)) script.useDisk(id, disk);
 }
 
+/** See `ScriptWorld.expectQuiet`. */
+export function expectQuiet(script: ScriptWorld, cuts: Cuts): () => void {
+  const { actions } = cuts;
+  const reject = async (): Promise<void> =>
+    rejectInOwnTest('the test caused a fault or sent a request during quiet(). Is an `await` missing?');
+  // Nobody may be waiting for the period, so the error gets a thread of its own, which ends the run.
+  return () => {
+    if (cuts.actions > actions) void script.spawn(reject);
+  };
+}
+
 /** Waits until nothing is undone, or else fails the run. */
 export async function keepQuiet(
   world: World,
@@ -41,11 +52,12 @@ export async function keepQuiet(
 ): Promise<void> {
   const { without, withinMs, undone } = period;
   const [sinceMs, actions] = [script.now, cuts.actions];
+  const checkQuiet = expectQuiet(script, cuts);
   script.note(without.length === 0 ? say('quiet', {}) : say('quiet/without', { without }));
   for (let pollMs = POLL_MS.first; ; pollMs = Math.min(2 * pollMs, POLL_MS.last)) {
     await script.sleep(pollMs);
     if (cuts.actions > actions && period.isInterruptible === true) return;
-    if (cuts.actions > actions) rejectInOwnTest('the test caused a fault or sent a request during quiet()');
+    checkQuiet();
     const left = undone();
     if (left === undefined) break;
     if (script.now - sinceMs >= withinMs) script.fail(leftUndone(left, period, sinceMs));

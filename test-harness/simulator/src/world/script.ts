@@ -24,7 +24,7 @@ import { fireTimeout } from './host-clock.ts';
 import type { Incarnation, Waiter } from './incarnation.ts';
 import { NodeWork } from './node-work.ts';
 import type { SimNode } from './node.ts';
-import { keepQuiet, repairMachine } from './quiet.ts';
+import { expectQuiet, keepQuiet, repairMachine } from './quiet.ts';
 import { showNetwork } from './show-network.ts';
 import { deriveNonce } from './streams.ts';
 import { atTestLine, thrownByTest } from './test-errors.ts';
@@ -233,6 +233,7 @@ export function makeScriptWorld(
     bound: (name, value, bound) => checkBound(options, name, value, bound),
     repair: (id, disk) => repairMachine(world, script, scheduler, id, disk),
     quiet: (period) => keepQuiet(world, script, options.cuts, period),
+    expectQuiet: () => expectQuiet(script, options.cuts),
   };
   return script;
 }

@@ -10,6 +10,8 @@ import { toyRun, type ToyNode } from '../world/toy.ts';
 const informed = new Set<NodeId>();
 
 class Cluster extends BaseCluster<ToyNode> {
+  protected override readonly needsMajority = true;
+
   protected override undone(present: readonly NodeId[]): Undone | undefined {
     const behind = present.find((node) => node !== 'n1' && !informed.has(node));
     return behind === undefined ? undefined : { what: `${behind} lacks the value`, actors: ['n1', behind] };
@@ -110,6 +112,21 @@ describe('a quiet period', () => {
     const script = (cluster: Cluster) => cluster.sleep(10).then(() => void cluster.quiet());
     const { verdict } = await run(Infinity, script, true);
     expect(verdict).toMatchObject({ message: expect.stringContaining('without waiting') });
+  });
+
+  it('fails an own test that acts at once, because it has no await', async () => {
+    const script = async (cluster: Cluster): Promise<void> => {
+      void cluster.quiet();
+      cluster.heal();
+      await cluster.sleep(1000);
+    };
+    const { verdict } = await run(Infinity, script, true);
+    expect(verdict).toMatchObject({ message: expect.stringContaining('Is an `await` missing?') });
+  });
+
+  it('fails an own test that leaves no majority, and blames no server', async () => {
+    const { verdict } = await run(Infinity, (cluster) => cluster.quiet({ without: ['n2', 'n3'] }), true);
+    expect(verdict).toMatchObject({ message: expect.stringContaining('must leave a majority') });
   });
 
   it('fails an own test that acts meanwhile', async () => {
