@@ -137,6 +137,11 @@ export class Child {
     }
   }
 
+  /** False once the child has ended. */
+  get isRunning(): boolean {
+    return alive.has(this.#process);
+  }
+
   /** Marks the child as idle, so it doesn't keep this process alive. It's killed when this process exits. */
   rest(): void {
     this.#hold(false);

@@ -27,9 +27,9 @@ export class WaitingChildren {
     this.#maxWaiting = maxWaiting;
   }
 
-  /** Takes an idle child that was started with these options. */
+  /** Takes an idle child that was started with these options. One that has died would fail the next request. */
   take(options: string): Kept | undefined {
-    const kept = this.#waiting.keys().find((one) => one.options === options);
+    const kept = this.#waiting.keys().find((one) => one.options === options && one.child.isRunning);
     if (kept !== undefined) this.#remove(kept);
     return kept;
   }
