@@ -30,6 +30,8 @@ export interface QuietPeriod {
 /** The lead of a run that left work undone in a quiet period. */
 export interface QuietStall extends Stall {
   readonly actors: readonly NodeId[];
+  /** The nodes that stayed away. */
+  readonly without?: readonly NodeId[];
   /** How many actors get a row. A script that can't tell which one is the likeliest asks for all. */
   readonly maxActors?: number;
 }

@@ -72,7 +72,7 @@ function leftUndone(
   { without, withinMs }: QuietPeriod,
   sinceMs: number,
 ): Violation {
-  const stall: QuietStall = { waiting: actors, ...lead, kind: 'stall', sinceMs, actors };
+  const stall: QuietStall = { waiting: actors, ...lead, kind: 'stall', sinceMs, actors, without };
   const values = {
     what: textOf(what),
     seconds: withinMs / 1000,

@@ -88,6 +88,23 @@ describe('a quiet period', () => {
     expect([verdict.status, [...informed]]).toEqual(['pass', ['n2']]);
   });
 
+  it('blames calls to an absent machine only if the caller has stopped calling the others', async () => {
+    const reportOf = async (isCallingOthers: boolean): Promise<string> => {
+      const { verdict } = await run(Infinity, async (cluster) => {
+        cluster.world.network.disconnect('n3');
+        // Without n2, n1 goes on calling it.
+        if (isCallingOthers) cluster.crash('n2');
+        const undone = (): Undone => {
+          return { what: 'nothing is done', actors: ['n1'] };
+        };
+        await cluster.world.quiet({ without: ['n3'], withinMs: 2000, undone });
+      });
+      return JSON.stringify(verdict.status === 'fail' && describeFailure({ verdict }));
+    };
+    expect(await reportOf(false)).toContain('n1 called take on n3');
+    expect(await reportOf(true)).not.toContain('n1 called take on n3');
+  });
+
   const disturbed = async (cluster: Cluster): Promise<void> => {
     void cluster.sleep(50).then(() => cluster.heal());
     await cluster.quiet();

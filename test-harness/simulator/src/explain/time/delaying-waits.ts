@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '@lockstep/api';
 import type { FailedRun } from '../../suite/explainer.ts';
+import type { QuietStall } from '../../suite/quiet.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { firstOfEach } from '../../trace/groups.ts';
 import type { Sent, Wait } from '../../trace/record.ts';
@@ -35,12 +36,13 @@ export function delayingWaits(
   const redundant = redundantAwaits(waits);
   const leaked = leakedSenders(run, waits);
   const replaced = replacedCalls(run, waits);
+  const isBesideTheWork = concernsOnlyAbsentNodes(run, period);
 
   return waits.filter((wait) => {
     const { kind, call, error } = wait;
     // Waiting for input is being idle. A message in flight is part of its call's wait.
     if (kind === 'input' || kind === 'request' || kind === 'reply') return false;
-    if (redundant.has(wait)) return false;
+    if (redundant.has(wait) || isBesideTheWork(wait)) return false;
     if (wait.atMs < fromMs && leaked.has(wait)) return false;
 
     const lengthMs = lengthOf(run, wait);
@@ -76,6 +78,20 @@ function studentWaits(run: FailedRun<unknown>, layers: readonly string[]): Wait[
     }
   }
   return waits;
+}
+
+/**
+ * Matches the waits of a node that stayed away from a quiet period, and calls to such a node. But if a caller no longer
+ * calls anybody else, those calls may be what holds it up.
+ */
+function concernsOnlyAbsentNodes(run: FailedRun<unknown>, { fromMs, toMs }: Period): (wait: Wait) => boolean {
+  const absent = new Set(leadOf<QuietStall>(run, 'stall')?.without);
+  const lateCalls = factsOf(run, 'sent').filter(
+    ({ to, atMs }) => !absent.has(to) && atMs > (fromMs + toMs) / 2,
+  );
+  const unhindered = new Set(lateCalls.map(({ node }) => node));
+  return ({ node, call }) =>
+    absent.has(node) || (call !== undefined && absent.has(call.to) && unhindered.has(node));
 }
 
 /** True if the test knows a good reason for a timer of this length. */
