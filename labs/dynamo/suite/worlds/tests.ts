@@ -309,7 +309,12 @@ export const earlyQuietWorlds = {
     about,
     only: {
       options: WITH_SPARES.filter(({ copies, quorum }) => copies > 1 && quorum === 1),
-      rounds: { length: 2, keys: [4], changes: { event: ['heal', 'lost replies', ...FAULTS] } },
+      // From step 8b on, a write waits for an owner. So these faults begin only after it has returned.
+      rounds: {
+        length: 2,
+        keys: [4],
+        changes: { event: ['write during a send', 'interrupted spread', 'power failure'] },
+      },
     },
   }),
   set: limitTest<Cluster, QuietPlan>(quietWorlds.D, {
