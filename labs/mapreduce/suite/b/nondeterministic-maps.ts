@@ -34,7 +34,7 @@ export const oneExecution = defineTest<Cluster, Swarm>({
       job: { reduceTasks: 6 },
     });
     await injectFaults(cluster, acts);
-    await cluster.succeed(8 * (mapMs + reduceMs) + SLACK_MS + 4 * PER_FAILURE_MS);
+    await cluster.settle(8 * (mapMs + reduceMs) + SLACK_MS + 4 * PER_FAILURE_MS);
     if (cluster.watch.mapCalls > records) cluster.reached('a map task was executed twice');
   },
 });
