@@ -21,7 +21,7 @@ describe('lockstep explore', () => {
       cwd: makeFolder(),
     });
     expect(err).toContain('two-appliers: found in 1 schedule');
-    expect(out).toMatch(/two-appliers +snapshot-installation .*apply order/);
+    expect(out).toMatch(/two-appliers +snapshot-installation .*no crash/);
     expect(status).toBe(0);
   });
 

@@ -79,9 +79,12 @@ const settings = fc.constantFrom('raft', 'kv').chain((id) => {
     layers: maybe(fc.constantFrom('own', 'reference')),
     safetyCeiling: maybe(fc.constantFrom(0, 30, 100)),
   });
+  // They are also refused if they give points to a part whose tests have none.
+  const isPaidB = (one: string): boolean => one.startsWith(`${id}/B/`) && paid.includes(one);
+  const lawful = lab.map((one) => (one.tests.some(isPaidB) ? one : { ...one, parts: undefined }));
   return fc.record({
     version: fc.constant('lockstep-grading/1'),
-    labs: fc.record({ [id]: lab }),
+    labs: fc.record({ [id]: lawful }),
     seeds: fc.integer({ min: 1, max: 4 }),
     credit: maybe(fc.constantFrom('all-seeds', 'share', 'share-confident')),
     safetyCeiling: maybe(fc.constantFrom(10, 60)),

@@ -81,10 +81,12 @@ describe('vitest in a work folder', () => {
     await expect.poll(output).toMatch(/❯ raft\.ts:1:\d+[^]*Tests failed/);
 
     writeFileSync(file, `throw new Error('not yet');\n${code}`);
-    await expect.poll(output).toMatch(/raft\/A\/initial-election, seed 1[^]*not yet/);
+    await expect
+      .poll(output)
+      .toMatch(/raft\/A\/initial-election, seed 1[^]*not yet[^]*Watching for file changes/);
 
     writeFileSync(file, `import './later.ts';\n${code}`);
-    await expect.poll(output).toMatch(/later\.ts[^]*Tests failed/);
+    await expect.poll(output).toMatch(/later\.ts[^]*Tests failed\. Watching/);
     writeFiles(cwd, { 'later.ts': "throw new Error('here at last');" });
     await expect.poll(output).toContain('here at last');
   });
