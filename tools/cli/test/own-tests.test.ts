@@ -38,6 +38,22 @@ describe('tests in a work folder', () => {
     expect(out).toContain('Added to .: tests/first.lockstep.ts');
   });
 
+  test('print with --logs, and printing changes no run', async () => {
+    const mine = (print: string): string => `import { test } from '@lockstep/lab-kv/test';
+      const { log } = console;
+      log('while loading');
+      test('prints', async (cluster) => { await cluster.clerk().put('x', '2'); ${print} });`;
+    const cwd = await storeWith({ 'mine.lockstep.ts': mine(`log('put %s', 'x', { n: 2 });`) });
+    const args = [...TEST, '--part', 'T', '--json', 'out.json'];
+    const hash = (): unknown => readFileSync(join(cwd, 'out.json'), 'utf8').match(/"traceHash": ?"\w+"/)?.[0];
+    const { out } = await lockstep([...args, '--logs'], { cwd });
+    expect(out).toMatch(/^ +[\d.]+ {2}test {2}put x \{ ?n: 2 ?\}$/m);
+    const printing = hash();
+    writeFiles(cwd, { 'kv/mine.lockstep.ts': mine('') });
+    await lockstep(args, { cwd });
+    expect([hash()]).toEqual([printing ?? 'a hash']);
+  });
+
   test("can't import timers, which would never fire", async () => {
     const mine = `import { setTimeout } from 'node:timers/promises';\n${MINE}void setTimeout(1);`;
     const { out, err } = await lockstep([...TEST, '--part', 'T'], {

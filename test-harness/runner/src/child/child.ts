@@ -25,6 +25,7 @@ import { inputLines } from '../process/input-lines.ts';
 import { lastEvents } from './last-events.ts';
 import { chooseLayers, type Layers } from './layer-choice.ts';
 import { ResultChannel } from './result-channel.ts';
+import { printTestsTo } from './test-console.ts';
 import { testFrames } from './test-frames.ts';
 import { Watchdog, type Watch } from './watchdog.ts';
 import type { AskedRun } from '../protocol/job.ts';
@@ -191,6 +192,7 @@ async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Pr
         explore: request.explore,
         inspect: request.inspect,
         behaviors,
+        onOwnTest: printTestsTo,
         ...(request.sendsRepeats === true && { onRepeat: repeatSender(asked, channel) }),
         ...(stop === undefined
           ? {}

@@ -33,6 +33,7 @@ export type {
   RunPosition,
   RunResult,
   TestFrames,
+  TestOutput,
   Repeat,
 } from './run.ts';
 export type { FailureKind, Occurrence, Property, Verdict, Violation } from './verdict.ts';

@@ -1,4 +1,4 @@
-import type { Host, NodeId } from '@lockstep/api';
+import type { Host, Logger, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Behaviors } from './behaviors.ts';
 import type { Counters } from './counters.ts';
@@ -87,6 +87,14 @@ export interface RunOptions {
   readonly onNodeLook?: () => void;
   /** Finds the lines of a user's test in an error's stack, so that a report can show them. */
   readonly testFrames?: (error: unknown) => TestFrames;
+  /** Called before a student's own test starts, with the place for what that test prints. */
+  readonly onOwnTest?: (output: TestOutput) => void;
+}
+
+/** What a `console` needs. The lines go into a recording's trace, and never affect the run or its hash. */
+export interface TestOutput {
+  readonly log: Logger;
+  readonly clock: Pick<Host['clock'], 'now'>;
 }
 
 /** Something that code does again and again. */

@@ -1,7 +1,10 @@
+import type { Sentence } from '@lockstep/sentences';
 import { CheckLog } from '../suite/check-log.ts';
 import type { DeclaredTest } from '../suite/declared.ts';
+import type { TestOutput } from '../suite/run.ts';
 import { ViolationError } from '../suite/verdict.ts';
 import { broken } from '../suite/words.ts';
+import { say } from '../trace/words.ts';
 import type { FatalRejection } from './rejections.ts';
 import type { ScriptScheduler } from './script.ts';
 import { atTestLine } from './test-errors.ts';
@@ -9,6 +12,24 @@ import type { World } from './world.ts';
 
 /** How far we follow the work that a script has left behind. */
 const AFTERMATH = { us: 10_000_000, events: 100_000 };
+
+/** Adds a test's printed lines to the trace. They belong to no node, and have the same limit as a node's. */
+export function outputOfTest(world: World): TestOutput {
+  let lines = 0;
+  const write = (line: string | Sentence): void => {
+    const { logLines } = world.limits;
+    if (world.ending !== undefined || ++lines > logLines) return;
+    world.trace('log', undefined, lines === logLines ? say('further lines', { line }) : line);
+  };
+  return {
+    log: {
+      debug: (line) => write(`debug: ${line}`),
+      info: (line) => write(line),
+      warn: (line) => write(say('warning', { line })),
+    },
+    clock: { now: () => world.nowUs / 1000 },
+  };
+}
 
 /** Keeps a student's own test from passing without having looked. */
 export class OwnTest {

@@ -43,7 +43,7 @@ export function showLogs(
   const logs = eventsOf(only, eventsIn(trace, window)).filter(({ kind }) => kind === 'log');
   showMissingStart(io, trace, window);
   if (logs.length === 0) io.out(said(io, 'The code printed nothing.'));
-  for (const { atUs, node = '', text, phrase } of logs) {
+  for (const { atUs, node = said(io, 'test'), text, phrase } of logs) {
     const time = (atUs / 1000).toFixed(2).padStart(TIME_COLUMNS);
     const line = phrase === undefined ? text : said(io, worded(text, phrase));
     if (raw !== undefined && phrase === undefined) raw(text.replace(SCOPE, ''));

@@ -11,5 +11,7 @@ export function showPrints(io: Io, { total, last }: Prints): void {
   io.out(`\n  ${title}`);
   const width = formatMs(last.at(-1)?.atMs ?? 0).length;
   for (const { atMs, node, text } of last)
-    io.out(`  ${io.colors.dim(formatMs(atMs).padStart(width))}  ${visibleText(`${node}  ${text}`)}`);
+    io.out(
+      `  ${io.colors.dim(formatMs(atMs).padStart(width))}  ${visibleText(`${node || said(io, 'test')}  ${text}`)}`,
+    );
 }

@@ -1,4 +1,4 @@
-import type { Host } from '@lockstep/api';
+import type { TestOutput } from '@lockstep/simulator/suite';
 import { formatLine } from './format.ts';
 import type { Locate } from './format.ts';
 
@@ -10,7 +10,7 @@ type Functions = Record<string, (...args: never[]) => unknown>;
  *
  * @param locate finds where an error was created.
  */
-export function makeConsole({ log, clock }: Pick<Host, 'log' | 'clock'>, locate: Locate): Functions {
+export function makeConsole({ log, clock }: TestOutput, locate: Locate): Functions {
   const counts = new Map<string, number>();
   const starts = new Map<string, number>();
   let indent = '';
