@@ -262,6 +262,19 @@ describe('the table', () => {
     return said.slice(1).map((row) => row.replace(/ +/g, ' ').trim());
   }
 
+  test('says right below a failed test why it has all its points', () => {
+    const kept = resultOf('raft/A/one', 'fail', { earned: 1, note: 'Why.' });
+    expect(rowsOf([kept, resultOf('raft/A/two', 'fail')], false).slice(1)).toEqual([
+      '✗ raft/A/one 0 of 0 1 of 1',
+      'Why.',
+      '✗ raft/A/two 0 of 0 0 of 1',
+    ]);
+  });
+
+  test('never rounds a loss up to full points', () => {
+    expect(rowsOf([resultOf('raft/A/one', 'fail', { earned: 0.998 })], false).at(-1)).toContain('0.99 of 1');
+  });
+
   test('has no rows for tests that were not run', () => {
     const rows = rowsOf([resultOf('raft/A/one', 'pass'), resultOf('raft/B/three', 'not-run')], false);
     expect(rows).toEqual(['Part A:', '✓ raft/A/one 0 of 0 1 of 1']);

@@ -118,5 +118,5 @@ function noteOn(earned: Readonly<Record<Aspect, number>>, chargers: readonly str
   if (earned.progress < 1) return 'No run violated safety, so the test keeps its points for safety.';
   if (earned.cost < 1)
     return 'Only a cost bound was exceeded, so the test keeps its points for safety and progress.';
-  return `This bound has already cost points in ${chargers.join(', ')}, so it costs none here.`;
+  return `This test keeps its points, because you already lost points for the same bound in ${chargers.join(', ')}.`;
 }

@@ -1,6 +1,7 @@
 import { describeFailure, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { said, type Io } from '../../terminal/io.ts';
 import type { TestReport } from './suite-report.ts';
+import { keepsAllPoints, notesOnPoints } from './suite-table.ts';
 
 /** Sums up a failing step in place of the table. The report's first sentence may have left the screen by now. */
 export function showStepSummary(io: Io, failure: Failure, results: readonly TestReport[]): void {
@@ -16,4 +17,6 @@ export function showStepSummary(io: Io, failure: Failure, results: readonly Test
     io.out(io.colors.red(line));
   if (others.length > 0)
     io.out(wrap(said(io, `Not passed either: ${others.join(', ')}`), io.columns).join('\n'));
+  for (const note of notesOnPoints(io, open.filter(keepsAllPoints)))
+    io.out(wrap(note, io.columns).join('\n'));
 }

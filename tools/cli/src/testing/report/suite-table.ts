@@ -1,3 +1,4 @@
+import { roundPoints } from '@lockstep/runs';
 import type { CourseTest, LabInfo, Row } from '@lockstep/test-harness/runner';
 import { displayWidth, headline, unbegunIn, visibleText, worded, wrap } from '@lockstep/test-harness/trace';
 import { stripVTControlCharacters } from 'node:util';
@@ -11,6 +12,11 @@ type Failed = Extract<TestReport['runs'][number]['verdict'], { readonly status: 
 const COLUMN_GAP = 2;
 /** The minimum width of the result column, even if the line then overflows the screen. */
 const MIN_RESULT_WIDTH = 15;
+/** Points are shown with two decimals. */
+const SMALLEST_SHOWN = 0.01;
+
+/** The margin of a line that belongs to the row above it. */
+const BELOW = ' '.repeat(6);
 
 const VOID =
   'void: no property was violated, but the run never reached the situation that the test is about, so ' +
@@ -68,18 +74,21 @@ export function showSuite(
   const known = named.length > 0 ? named : (lab.courseTests ?? []);
   // MIT's names are too long for a column, so each gets a line below its counterpart.
   const namesAfter = ({ test }: Line): string[] =>
-    known.flatMap(({ name, tests }) =>
-      tests.includes(test?.id ?? '') ? io.colors.dim(`      ${name}`) : [],
-    );
+    known.flatMap(({ name, tests }) => (tests.includes(test?.id ?? '') ? io.colors.dim(BELOW + name) : []));
   const table = renderTable(io, columns, rows).split('\n');
   const heights = rows.map((cells) => cells.at(-1)?.split('\n').length ?? 1);
   io.out(table.splice(0, 1).join());
   for (const [i, line] of lines.entries())
-    io.out([...table.splice(0, heights[i]), ...new Set(namesAfter(line))].join('\n'));
+    io.out(
+      [...table.splice(0, heights[i]), ...new Set(namesAfter(line)), ...whyAllPoints(io, line)].join('\n'),
+    );
   const remarks = [
     ...(hasRoom ? [] : unwritten),
     ...remarksOnVoidRuns(io, results),
-    ...notesOnPoints(io, results),
+    ...notesOnPoints(
+      io,
+      results.filter((one) => !lines.some(({ test }) => test === one && keepsAllPoints(one))),
+    ),
   ];
   if (remarks.length > 0) io.out('');
   for (const line of remarks.flatMap((text) => wrap(text, io.columns))) io.out(line);
@@ -172,7 +181,25 @@ function avoidedIn(
 function pointsOf(io: Io, tests: readonly TestReport[]): string {
   const earned = tests.reduce((sum, test) => sum + earnedBy(test), 0);
   const possible = tests.reduce((sum, { points }) => sum + points, 0);
-  return possible === 0 ? '' : outOf(io, formatPoints(earned), formatPoints(possible));
+  return possible === 0 ? '' : outOf(io, formatEarned(earned, possible), formatPoints(possible));
+}
+
+/** Rounding must not turn a small loss into full points. */
+function formatEarned(earned: number, possible: number): string {
+  const isHidden =
+    roundPoints(earned) < roundPoints(possible) && formatPoints(earned) === formatPoints(possible);
+  return formatPoints(isHidden ? Math.max(0, possible - SMALLEST_SHOWN) : earned);
+}
+
+/** True if a test hasn't passed, but loses no points. */
+export function keepsAllPoints(test: TestReport): boolean {
+  return test.status !== 'pass' && test.points > 0 && roundPoints(earnedBy(test)) >= roundPoints(test.points);
+}
+
+/** A failure with all its points looks like a mistake in the table, so the reason comes right below its row. */
+function whyAllPoints(io: Io, { test }: Line): string[] {
+  if (test?.note === undefined || !keepsAllPoints(test)) return [];
+  return wrap(said(io, test.note), io.columns - BELOW.length).map((line) => BELOW + line);
 }
 
 function noteOnVoidRun({ id, status, runs, missing }: TestReport): string[] {
@@ -185,7 +212,7 @@ function noteOnVoidRun({ id, status, runs, missing }: TestReport): string[] {
 }
 
 /** Explains why failed tests keep points. A student can't act on a note about a test that passes. */
-function notesOnPoints(io: Io, tests: readonly TestReport[]): string[] {
+export function notesOnPoints(io: Io, tests: readonly TestReport[]): string[] {
   const failed = tests.filter(({ status }) => status !== 'pass');
   return [...new Set(failed.flatMap(({ note }) => note ?? []))].map((note) => {
     const ids = failed.flatMap((test) => (test.note === note ? test.id : []));
@@ -264,7 +291,8 @@ export function summaryLine(report: SuiteReport): string {
   const total = `${passed} of ${count(report.tests.length, 'test')} passed`;
   const unrun = report.tests.filter(({ status }) => status === 'not-run').length;
   const rest = unrun === 0 ? '' : ` (${unrun} not run to the end)`;
-  const points = possible === 0 ? '' : `, ${formatPoints(earned)} of ${formatPoints(possible)} points`;
+  const points =
+    possible === 0 ? '' : `, ${formatEarned(earned, possible)} of ${formatPoints(possible)} points`;
   return `${total}${rest}${points}, with ${seedsText(report.seeds)}.`;
 }
 
