@@ -106,6 +106,8 @@ export interface Progress<Run extends StoredRun = StoredRun> extends Score {
   readonly passed: Ticks;
   /** The steps and parts to show with a tick: they have passed, and aren't known to fail since. */
   readonly done: Omit<Ticks, 'tests'>;
+  /** The steps that the learner has moved past, and that have never passed. They wait until the end. */
+  readonly skipped: readonly string[];
   readonly deductions: readonly Deduction[];
   /** True if some of the points are for a test that is known to fail since. */
   readonly hasOutdatedPoints: boolean;
@@ -142,8 +144,9 @@ export function progressOf<Run extends StoredRun>(
     .some(
       ({ id, points }) => points > 0 && passed.tests.includes(id) && tests.get(id)?.verdict.status === 'fail',
     );
-  const next = nextOf(plan, steps, passed, done);
-  return { ...scoresOf(plan, tests, passed), tests, steps, passed, done, hasOutdatedPoints, next };
+  const skipped = runs.flatMap((run) => run.skipped ?? []).filter((id) => !passed.steps.includes(id));
+  const next = nextOf(plan, steps, { passed, done, skipped });
+  return { ...scoresOf(plan, tests, passed), tests, steps, passed, done, skipped, hasOutdatedPoints, next };
 }
 
 /** Lists the earlier steps that a step builds on, each with the tests that the course grades. */
@@ -272,14 +275,14 @@ function doneOf(plan: Plan, states: Progress['steps'], tests: Tests, passed: Tic
 function nextOf(
   { steps }: Plan,
   states: Progress['steps'],
-  passed: Ticks,
-  done: Progress['done'],
+  { passed, done, skipped }: Pick<Progress, 'passed' | 'done' | 'skipped'>,
 ): string | undefined {
   const reached = steps.findLastIndex(({ id }) => passed.steps.includes(id));
   const left = steps.filter(({ id }) => !done.steps.includes(id));
   const isLeftOut = ({ id, isOptional }: PlannedStep): boolean =>
     states.get(id)?.state === 'open' || (isOptional === true && !passed.steps.includes(id));
-  return (left.find((step) => steps.indexOf(step) > reached || !isLeftOut(step)) ?? left[0])?.id;
+  const due = left.filter(({ id }) => !skipped.includes(id));
+  return (due.find((step) => steps.indexOf(step) > reached || !isLeftOut(step)) ?? left[0])?.id;
 }
 
 function scoresOf(

@@ -37,6 +37,8 @@ export interface StoredRun extends Tested {
   readonly forStep?: string | undefined;
   /** Set if this record stands for runs of which only the ticks are known. Its `test` and `code` are then empty. */
   readonly ticks?: Ticks | undefined;
+  /** With `ticks`: the steps that the learner has moved past without a pass. */
+  readonly skipped?: readonly string[] | undefined;
 }
 
 /** What the runs of one test on one version of the code say. */

@@ -3,6 +3,7 @@ import type { CourseTerms } from '@lockstep/runner';
 import { fingerprint } from '../src/files.ts';
 import {
   progressOf,
+  runOfTicks,
   runsToRenew,
   testsToCheck,
   type Plan,
@@ -38,6 +39,14 @@ test('an optional step that fails waits until the end, once a later step has pas
   const nextAfter = (tests: readonly string[]): string | undefined =>
     progressOf(plan, [...ran('a', [T1, T2A, T2B, ...tests]), ...ran('a', [T3], FAILS)], { code: 'a' }).next;
   expect([nextAfter([]), nextAfter([T5]), nextAfter([T5, T6])]).toEqual(['3', '6', '3']);
+});
+
+test('a step that the learner has moved past waits until the end, unless it passes and then breaks', () => {
+  const moved = [{ ...runOfTicks({ tests: [], steps: [], parts: [] }, 0), skipped: ['3'] }];
+  const before = [...ran('a', [T1, T2A, T2B]), ...ran('a', [T3], FAILS), ...moved];
+  expect(on('a', before).next).toBe('4');
+  expect(on('a', before, ran('a', [T5, T6])).next).toBe('3');
+  expect(on('c', before, ran('b', [T1, T2A, T2B, T3]), ran('c', [T3], FAILS)).next).toBe('3');
 });
 
 test('one seed, a void run and a stopped run earn nothing', () => {
