@@ -1,11 +1,12 @@
 import { run } from './run.ts';
 import { EXIT } from './terminal/exit.ts';
 import { processIo } from './terminal/io.ts';
+import { ownKeyboard } from './terminal/keyboard.ts';
 
 /** How long a failed command's pending work may take to end by itself. */
 const GRACE_MS = 1000;
 
-const status = await run(process.argv.slice(2), processIo());
+const status = await run(process.argv.slice(2), { ...processIo(), keyboard: ownKeyboard });
 process.exitCode = status;
 // An error can leave a child process, a server or a timer behind, which would keep this process alive for ever.
 if (status === EXIT.fault || status === EXIT.usage) setTimeout(exitWhenWritten, GRACE_MS).unref();

@@ -65,6 +65,14 @@ test('in a fresh clone, the tests find the step, and no report answers its quest
   expect((await lockstep(['labs', 'kv'], { cwd: join(cwd, 'impl') })).out).toMatch(/✓ +3a .*\n→ +3b /);
 });
 
+test('with one seed, a watch keeps its place, and needs no save for a step that the code already passes', async () => {
+  const cwd = makeFolder();
+  const out = await watch(cwd, ['0.1', '2.1'], '--advance', '--seeds', '1', '--minutes', '0');
+  expect(awaited(out)).toEqual(['0.2', '2.2']);
+  expect(out).toMatch(/with seed 1\..*needs seeds 1 to 5.*Moving on to step 1,.*Step 2\.1 passes/s);
+  expect((await lockstep(['labs', 'kv'], { cwd: join(cwd, 'impl') })).out).toMatch(/✓ +2\.1 .*\n→ +2\.2 /);
+});
+
 test('a watch without a lab resumes the latest work, at a step that an edit has broken', async () => {
   const cwd = makeFolder();
   await lockstep(['new', 'raft'], { cwd });
@@ -288,10 +296,12 @@ test(
   { tags: 'full' },
   async () => {
     const flags = '--step 9 --advance --seeds 1 --minutes 0'.split(' ');
-    const out = await watch(makeFolder(), ['8', '8'], ...flags);
+    const cwd = makeFolder();
+    const out = await watch(cwd, ['8', '8'], ...flags);
     expect(awaited(out)).toEqual(['9', '10']);
     expect(out).toContain('To skip it, save your file without a change.');
     expect(out).not.toContain('One design for step 9');
+    expect((await lockstep(['labs', 'kv'], { cwd: join(cwd, 'impl') })).out).toMatch(/→ +10 /);
   },
 );
 

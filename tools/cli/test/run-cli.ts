@@ -10,6 +10,7 @@ import { shareChildren } from '../../../test-harness/runner/src/process/child-ke
 import { userVariables } from '../../../test-harness/test/user-variables.ts';
 import { run } from '../src/run.ts';
 import { processIo, type Io } from '../src/terminal/io.ts';
+import type { Keyboard } from '../src/terminal/keyboard.ts';
 
 /** The root of the repository. */
 export const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
@@ -31,6 +32,8 @@ export interface RunOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** For {@link lockstepProcess}: the command line of an installed package, instead of the checkout's. */
   readonly binary?: string;
+  /** For {@link lockstep}: the terminal's input. */
+  readonly keyboard?: Keyboard;
   /** Called whenever there is new output, with all output so far and a function that presses Ctrl-C. */
   readonly onOutput?: (text: string, interrupt: () => void) => void;
 }
@@ -64,7 +67,8 @@ export async function lockstep(args: readonly string[], options: RunOptions): Pr
   const endSharing = shareChildren();
   const cores = onOneCore();
   try {
-    const status = await run(args, processIo({ env: process.env, stdout: text.stdout, stderr: text.stderr }));
+    const io = processIo({ env: process.env, stdout: text.stdout, stderr: text.stderr });
+    const status = await run(args, { ...io, keyboard: () => options.keyboard });
     return { status, out: text.out, err: text.err };
   } finally {
     cores.restore();

@@ -39,6 +39,7 @@ const runsSchema = z.array(
     violation: z.object({ property: z.string(), seed: z.string().exactOptional() }).optional(),
     isUnbegun: z.boolean().optional(),
     ticks: z.object({ tests: ids, steps: ids, parts: ids }).optional(),
+    skipped: ids.optional(),
   }),
 );
 
@@ -103,6 +104,19 @@ export function storeResults({ lab, loaded }: Built, results: readonly Result[])
   const [before, version, at] = [storedRuns(lab, folder, loaded.layers), versionOf(loaded), Date.now()];
   const added = results.map((result) => ({ ...result, ...version, at }));
   write(lab, folder, runsThatMatter([...before, ...runsToRenew(before, version, at), ...added]));
+}
+
+/** Records that the learner has moved on from a step, so that no unpassed step up to that one comes next. */
+export function storeMovePast(built: Built, step: string): void {
+  const { lab, loaded } = built;
+  const [folder, progress] = [folderOf(loaded), progressOfCode(built)];
+  const all = [...progress.steps.keys()];
+  const skipped = all
+    .slice(0, all.indexOf(step) + 1)
+    .filter((id) => !progress.passed.steps.includes(id) && !progress.skipped.includes(id));
+  if (folder === undefined || skipped.length === 0) return;
+  const record = { ...runOfTicks({ tests: [], steps: [], parts: [] }, Date.now()), skipped };
+  write(lab, folder, [...storedRuns(lab, folder, loaded.layers), record]);
 }
 
 /** Starts the progress of a folder that has just got its code. That code has our solution to these steps. */

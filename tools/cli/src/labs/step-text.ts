@@ -90,7 +90,8 @@ export function hintsOf(io: Io, lab: LabInfo, { text }: Step): Fold[] {
 function listOfHints(io: Io, lab: LabInfo, step: Step): string[] {
   const titles = hintsOf(io, lab, step).map((hint, i) => titleOfHint(io, hint, i + 1));
   if (titles.length === 0) return [];
-  return [[...titles, `  ${readCommand(io, lab, step.id, '--hint 1')}`].join('\n')];
+  const command = io.hasKeys === true ? [] : [`  ${readCommand(io, lab, step.id, '--hint 1')}`];
+  return [[...titles, ...command].join('\n')];
 }
 
 function titleOfHint(io: Io, { summary }: Fold, number: number): string {

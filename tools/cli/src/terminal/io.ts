@@ -2,6 +2,7 @@ import { worded, type Sentence } from '@lockstep/sentences';
 import type { Told } from '@lockstep/test-harness/trace';
 import type { PageLanguage } from '@lockstep/viewer';
 import { createColors, type Colors } from './colors.ts';
+import type { Keyboard } from './keyboard.ts';
 
 /** A command's output streams, and how to format text for them. */
 export interface Io {
@@ -28,6 +29,10 @@ export interface Io {
   readonly isLive: boolean;
   /** Standard output is a terminal, so no script depends on it. */
   readonly isTerminal?: boolean;
+  /** Returns the terminal's input, if there is one to read keys from. */
+  readonly keyboard?: () => Keyboard | undefined;
+  /** A watch offers keys for help on the step, so the output suggests no commands for that. */
+  readonly hasKeys?: true;
 }
 
 /** The part of {@link Io} that sets the language. It is empty for English. */

@@ -126,6 +126,16 @@ export class Progress {
   }
 }
 
+/** Returns an {@link Io} that may print while other work shows a bar. The bar continues below its lines. */
+export function aboveBar(io: Io): Io {
+  if (!io.isLive) return io;
+  const above = (print: Io['out']) => (text: string) => {
+    process.stderr.write(ERASE_LINE);
+    print(text);
+  };
+  return { ...io, out: above(io.out), err: above(io.err) };
+}
+
 /** Waits for work that has nothing to count, and says what it is if it takes a while. */
 export async function whileSaying<T>(io: Io, what: string, work: Promise<T>): Promise<T> {
   using _progress = new Progress(io, said(io, what));

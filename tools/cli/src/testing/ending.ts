@@ -23,7 +23,7 @@ import { showRaceChecks } from './results/races.ts';
 import type { Tested } from './results/results.ts';
 import { sameSeedsAgain, type SeedRange } from './plan/seeds.ts';
 import type { SuiteReport } from './report/suite-report.ts';
-import { summaryLine } from './report/suite-table.ts';
+import { keepsAllPoints, summaryLine } from './report/suite-table.ts';
 
 /** Prints a lab's score. */
 export function showTotals(io: Io, { suite, status, report, isPartial, isExplained }: Tested): void {
@@ -108,8 +108,8 @@ export function showLogHint(io: Io, suite: SuiteRun): void {
   io.out(`${said(io, 'To see what your code prints:')}\n  ${command} --logs`);
 }
 
-/** After the last step, a run of the whole lab is left. */
-async function showStepAfter(io: Io, suite: SuiteRun): Promise<void> {
+/** Prints what follows a step's pass. After the last step, a run of the whole lab is left. */
+export async function showStepAfter(io: Io, suite: SuiteRun): Promise<void> {
   const { lab, options } = suite;
   const [done, next] = stepAndNext(io, suite);
   if (options.impl === undefined || done === undefined) return;
@@ -167,7 +167,7 @@ function notesOnUngraded({ lab }: SuiteRun, { tests, points }: SuiteReport): str
   const ungraded = failed.filter((id) => lab.course?.ungraded?.includes(id));
   if (ungraded.length > 0) return [`Your course doesn't grade these failed tests: ${ungraded.join(', ')}`];
   const hasAllPoints = points.possible > 0 && points.earned === points.possible;
-  if (failed.length === 0 || !hasAllPoints) return [];
+  if (failed.length === 0 || !hasAllPoints || tests.some(keepsAllPoints)) return [];
   return ["The failed tests carry no points, but they show that your code isn't right yet."];
 }
 

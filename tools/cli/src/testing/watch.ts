@@ -1,4 +1,5 @@
-import { watch } from 'chokidar';
+import { watch, type FSWatcher } from 'chokidar';
+import { once } from 'node:events';
 import { statfsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { EXIT, UsageError } from '../terminal/exit.ts';
@@ -25,67 +26,109 @@ export function needsPolling(path: string, statfs: (path: string) => { type: num
   }
 }
 
-/**
- * Runs `work` now and after every change to these folders and files, until interrupted. A change aborts the current
- * run.
- *
- * @param reports files that `work` itself writes; changes to them are ignored.
- * @param whileIdle runs after `work`, until the next change.
- */
-export async function watchFolders(
-  io: Io,
-  paths: readonly string[],
-  reports: readonly string[],
-  work: (signal: AbortSignal) => Promise<number>,
-  whileIdle?: typeof work,
-): Promise<number> {
-  const places = paths.map((path) => resolve(path));
-  const own = new Set(reports.map((path) => resolve(path)));
-  const watcher = watch(places, {
-    ignoreInitial: true,
-    usePolling: places.some((place) => needsPolling(place)),
-    ignored: (name, stats) => {
-      // Windows reports the path with different separators.
-      const path = resolve(name);
-      return isIgnored(path, places) || own.has(path) || (stats?.isFile() === true && !SOURCE.test(path));
-    },
-  });
-  let current = new AbortController();
-  let wake: () => void = () => undefined;
-  let isOver = false;
-  let changes = 0;
-  const interrupt = (): void => {
-    isOver = true;
-    current.abort();
-    wake();
-  };
-  watcher.on('all', () => {
-    changes++;
-    current.abort(CODE_CHANGED);
-    wake();
-  });
-  process.on('SIGINT', interrupt);
-  process.on('SIGTERM', interrupt);
-  try {
-    for (let run = 1; !isOver; run++) {
-      const seen = await settled(() => changes);
-      if (run > 1) showSeparator(io);
-      current = new AbortController();
-      await attempt(io, work, current.signal);
-      if (isOver) break;
-      if (changes !== seen) continue;
-      io.err(said(io, `Watching ${places.join(', ')}; press Ctrl-C to stop.`));
-      if (whileIdle !== undefined && !current.signal.aborted) await attempt(io, whileIdle, current.signal);
-      await new Promise<void>((resolve) => {
-        wake = resolve;
-        if (isOver || changes !== seen) resolve();
-      });
+/** What a watch does. A change aborts the signal. */
+export interface Work {
+  run(signal: AbortSignal): Promise<unknown>;
+  /** Follows `run`, until the next change. Returns false if there was nothing to do. */
+  search(signal: AbortSignal): Promise<boolean>;
+}
+
+/** Does some work now, and after every change to some folders and files. */
+export class Watch {
+  readonly #io: Io;
+  readonly #places: readonly string[];
+  readonly #reports: ReadonlySet<string>;
+  readonly #end = new AbortController();
+  #current = new AbortController();
+  #changes = 0;
+  #crash: { readonly error: unknown } | undefined;
+
+  /** @param reports files that the work itself writes; changes to them are ignored. */
+  constructor(io: Io, paths: readonly string[], reports: readonly string[]) {
+    this.#io = io;
+    this.#places = paths.map((path) => resolve(path));
+    this.#reports = new Set(reports.map((path) => resolve(path)));
+  }
+
+  /** Aborts when the watch is told to end. */
+  get ending(): AbortSignal {
+    return this.#end.signal;
+  }
+
+  /** Aborts the current work and starts again, as a change does. */
+  restart(): void {
+    this.#changes++;
+    this.#current.abort(CODE_CHANGED);
+  }
+
+  /** Ends the watch. */
+  stop(): void {
+    this.#end.abort();
+    this.#current.abort();
+  }
+
+  /** Ends the watch, so that {@link run} throws this error. */
+  fail(error: unknown): void {
+    this.#crash ??= { error };
+    this.stop();
+  }
+
+  /**
+   * Watches until it's stopped or interrupted.
+   *
+   * @param onWaiting prints what the user can do now.
+   */
+  async run(work: Work, onWaiting?: () => void): Promise<number> {
+    const watcher = this.#watchFiles();
+    const stop = (): void => this.stop();
+    process.on('SIGINT', stop);
+    process.on('SIGTERM', stop);
+    try {
+      await this.#loop(work, onWaiting);
+      if (this.#crash !== undefined) throw this.#crash.error;
+      return EXIT.interrupted;
+    } finally {
+      process.off('SIGINT', stop);
+      process.off('SIGTERM', stop);
+      await watcher.close();
     }
-    return EXIT.interrupted;
-  } finally {
-    process.off('SIGINT', interrupt);
-    process.off('SIGTERM', interrupt);
-    await watcher.close();
+  }
+
+  async #loop(work: Work, onWaiting: (() => void) | undefined): Promise<void> {
+    const io = this.#io;
+    let hasWaited = false;
+    for (let isFirst = true; !this.ending.aborted; isFirst = false) {
+      await settled(() => this.#changes);
+      if (this.ending.aborted) return;
+      if (!isFirst) showSeparator(io);
+      this.#current = new AbortController();
+      const { signal } = this.#current;
+      await attempt(io, () => work.run(signal));
+      if (signal.aborted) continue;
+      if (onWaiting === undefined || !hasWaited)
+        io.err(said(io, `Watching ${this.#places.join(', ')}; press Ctrl-C to stop.`));
+      hasWaited = true;
+      onWaiting?.();
+      const hasSearched = !signal.aborted && (await attempt(io, () => work.search(signal)));
+      if (signal.aborted) continue;
+      if (hasSearched !== false) onWaiting?.();
+      if (!signal.aborted) await once(signal, 'abort');
+    }
+  }
+
+  #watchFiles(): FSWatcher {
+    const places = this.#places;
+    const watcher = watch([...places], {
+      ignoreInitial: true,
+      usePolling: places.some((place) => needsPolling(place)),
+      ignored: (name, stats) => {
+        // Windows reports the path with different separators.
+        const path = resolve(name);
+        const isOtherFile = stats?.isFile() === true && !SOURCE.test(path);
+        return isIgnored(path, places) || this.#reports.has(path) || isOtherFile;
+      },
+    });
+    return watcher.on('all', () => this.restart());
   }
 }
 
@@ -96,26 +139,22 @@ function showSeparator(io: Io): void {
   io.out(`\n${io.colors.bold(`${rule.repeat(2)} ${time} `.padEnd(io.columns, rule))}\n`);
 }
 
-/** Waits until the changes stop, and returns their count. */
-async function settled(changes: () => number): Promise<number> {
+/** Waits until the changes stop. */
+async function settled(changes: () => number): Promise<void> {
   for (let before = -1; before !== changes();) {
     before = changes();
     await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
   }
-  return changes();
 }
 
-/** Code is often broken while it's being written, so print the error and wait for the next change. */
-async function attempt(
-  io: Io,
-  work: (signal: AbortSignal) => Promise<number>,
-  signal: AbortSignal,
-): Promise<void> {
+/** Code is often broken while it's being written, so print the error and keep watching. */
+export async function attempt<T>(io: Io, work: () => T | Promise<T>): Promise<T | undefined> {
   try {
-    await work(signal);
+    return await work();
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     io.err(fitted(io, `lockstep: ${said(io, error.message)}`));
+    return undefined;
   }
 }
 

@@ -1,25 +1,21 @@
 /* Shows where a learner is. It reads the stored runs, and never runs a test. */
-import type { Progress, Score, StepState } from '@lockstep/handouts/progress';
-import { isOptional, type Step } from '@lockstep/handouts/steps';
+import type { Progress } from '@lockstep/handouts/progress';
 import { sum } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { wrap } from '@lockstep/test-harness/text';
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { findOwnWork } from '../../code/own-work.ts';
 import { plannedSteps, planOf, progressInFolder, storedRuns } from '../../code/progress.ts';
+import { marksOf, pointsOf, reachedOf, showStepTable, titleOf } from '../../code/progress-table.ts';
 import { commandName } from '../../labs/assignments.ts';
-import { allTests } from '../../labs/choose.ts';
 import { readCommand } from '../../labs/handout-order.ts';
 import { fitted } from '../../terminal/fitted.ts';
 import { said, type Io } from '../../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../../terminal/shell.ts';
-import { formatPoints, outOf, renderTable } from '../../terminal/table.ts';
+import { formatPoints, renderTable } from '../../terminal/table.ts';
 
-/** What the other columns of each table take, at most. */
-const BESIDE_TITLE = { overview: 48, steps: 24 };
-/** A narrower column would break most words. */
-const NARROWEST = 20;
+/** What the other columns of the overview take, at most. */
+const BESIDE_TITLE = 48;
 
 interface Work {
   readonly folder: string;
@@ -32,7 +28,7 @@ export function showOverview(io: Io, labs: readonly LabInfo[]): void {
   const works = labs.map(workOn);
   const rows = labs.map((lab, i) => {
     const { folder, progress } = works[i] ?? {};
-    const title = titleOf(io, said(io, lab.title), BESIDE_TITLE.overview);
+    const title = titleOf(io, said(io, lab.title), BESIDE_TITLE);
     const { length } = plannedSteps(lab);
     const steps = reachedOf(io, progress?.done.steps.length, length);
     const next =
@@ -56,21 +52,7 @@ export function showOverview(io: Io, labs: readonly LabInfo[]): void {
 /** Lists a lab's steps with their ticks and points, and marks the next one. */
 export function showSteps(io: Io, lab: LabInfo): void {
   const work = workOn(lab);
-  const { progress } = work ?? {};
-  const steps = plannedSteps(lab, io.page?.tag);
-  const rows = steps.flatMap((step, i) => {
-    const part = step.part === steps[i - 1]?.part ? undefined : partRow(io, lab, step.part);
-    return [...(part === undefined ? [] : [part]), stepRow(io, lab, step, progress)];
-  });
-  const columns = [
-    { title: '' },
-    { title: said(io, 'step') },
-    { title: said(io, 'points'), align: 'right' as const },
-    { title: said(io, 'what') },
-  ];
-  io.out(`${io.colors.bold(lab.id)}  ${said(io, lab.title)}`);
-  for (const sentence of lab.course?.summary ?? []) io.out(said(io, sentence));
-  io.out(`${renderTable(io, columns, rows)}\n`);
+  showStepTable(io, lab, work?.progress);
   showWayOn(io, lab, work);
   io.out(said(io, `To list the tests: ${nextCommand(io, `labs ${commandName(lab)} --tests`)}`));
 }
@@ -96,37 +78,6 @@ function showWayOn(io: Io, lab: LabInfo, work: Work | undefined): void {
   io.out(said(io, `To continue: ${resume}`));
 }
 
-function partRow(io: Io, lab: LabInfo, id: string): string[] | undefined {
-  const part = [lab.firstSteps, ...lab.parts].find((one) => one?.id === id);
-  if (part === undefined) return undefined;
-  const title = titleOf(io, said(io, `Part ${id}: ${part.title}`), BESIDE_TITLE.steps);
-  return ['', '', '', title.split('\n').map(io.colors.bold).join('\n')];
-}
-
-function stepRow(io: Io, lab: LabInfo, step: Step, progress: Progress | undefined): string[] {
-  const tests = allTests(lab).filter(({ id }) => step.tests.includes(id));
-  const earned = tests.filter(({ id }) => progress?.passed.tests.includes(id));
-  const score = progress && { points: sum(earned.map(({ points }) => points)) };
-  const state = progress?.steps.get(step.id)?.state;
-  const mark = step.id === progress?.next ? marksOf(io).next : markOf(io, state);
-  const title = isOptional(step) ? said(io, `${step.title} (optional)`) : step.title;
-  const possible = sum(tests.map(({ points }) => points));
-  return [mark, step.id, pointsOf(io, score, possible), titleOf(io, title, BESIDE_TITLE.steps)];
-}
-
-function markOf(io: Io, state: StepState | undefined): string {
-  if (state === 'passed' || state === 'passed-earlier') return marksOf(io).done;
-  return state === 'failing' ? marksOf(io).failing : '';
-}
-
-function marksOf({ ascii, colors }: Io): Record<'done' | 'failing' | 'next', string> {
-  return {
-    done: colors.green(ascii ? '+' : '✓'),
-    failing: colors.red(ascii ? 'x' : '✗'),
-    next: colors.bold(ascii ? '>' : '→'),
-  };
-}
-
 function workOn(lab: LabInfo): Work | undefined {
   const folder = findOwnWork(lab);
   // Work in Go has no steps.
@@ -137,16 +88,4 @@ function workOn(lab: LabInfo): Work | undefined {
 
 function maxPointsOf(lab: LabInfo): number {
   return sum(planOf(lab).parts.flatMap(({ tests }) => tests.map(({ points }) => points)));
-}
-
-function pointsOf(io: Io, score: Pick<Score, 'points'> | undefined, possible: number): string {
-  return possible === 0 ? '' : reachedOf(io, score?.points, possible);
-}
-
-function reachedOf(io: Io, reached: number | undefined, all: number): string {
-  return reached === undefined ? formatPoints(all) : outOf(io, formatPoints(reached), formatPoints(all));
-}
-
-function titleOf(io: Io, title: string, beside: number): string {
-  return io.isTerminal === true ? wrap(title, Math.max(io.columns - beside, NARROWEST)).join('\n') : title;
 }

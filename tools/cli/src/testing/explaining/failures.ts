@@ -9,7 +9,7 @@ import { CODE_CHANGED } from '../../terminal/interrupt.ts';
 import type { Io } from '../../terminal/io.ts';
 import { blameLayer } from './blame-layer.ts';
 import { whileRecording } from './early-verdict.ts';
-import { isOwnRun, type SuiteRun } from '../plan/prepare.ts';
+import { codeOfTest, isOwnRun, type SuiteRun } from '../plan/prepare.ts';
 
 /** After Ctrl-C, the user waits at most this long for a report. */
 const AFTER_INTERRUPT_MS = 10_000;
@@ -54,6 +54,7 @@ export async function explain(
   const { failure, ...places } = first;
   io.out('');
   showFailure(io, failure, places);
+  suite.options.onFailure?.(first, codeOfTest(suite, row.test));
   // The check saves its result next to the failure's file.
   if (places.file !== undefined) await blameLayer(io, suite, failure, signal);
   return first;

@@ -5,6 +5,7 @@ import { lstatSync, rmSync } from 'node:fs';
 import { loadImplementation, type ImplementationOptions } from '../../code/load.ts';
 import { loadOwnTests } from '../../code/own-tests.ts';
 import { unlessAround } from '../../code/own-work.ts';
+import type { WrittenFailure } from '../../failures/write-failures.ts';
 import { commandName } from '../../labs/assignments.ts';
 import { chooseTests, labFor, testIds, type TestChoice } from '../../labs/choose.ts';
 import { scoringOf } from '../../labs/course-scoring.ts';
@@ -33,6 +34,10 @@ export interface TestRequest extends ImplementationOptions, SeedOptions {
   /** The seeds are drawn once, so that --watch tests every change with the same runs. */
   readonly range: SeedRange;
   readonly announce: (sentence: string) => void;
+  /** Called with the failure that the output has just described, for a watch's keys. */
+  readonly onFailure?: (written: WrittenFailure, loaded: Loaded) => void;
+  /** Called with the step that the output has just sent the learner to, for a watch's keys. */
+  readonly onAdvice?: (step: string) => void;
   /** How long to try new seeds. With 0, no fix is checked either. */
   readonly minutes?: number;
   readonly jobs: number;

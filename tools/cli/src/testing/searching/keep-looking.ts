@@ -38,9 +38,11 @@ export async function keepLooking(
   const startMs = performance.now();
   const tests = inHandoutOrder(chosen.tests, readHandout(lab));
   const probes = tests.map((test) => probeOf(codeOfTest(suite, test.id), test, weightAmong(tests, test)));
-  io.err(
-    said(io, `${lab.id}: trying new seeds on ${count(tests.length, 'test')} for ${Math.ceil(ms / 1000)} s`),
-  );
+  // The bar says this too, and a watch's keys should stay next to it.
+  if (io.hasKeys !== true)
+    io.err(
+      said(io, `${lab.id}: trying new seeds on ${count(tests.length, 'test')} for ${Math.ceil(ms / 1000)} s`),
+    );
   // With --watch, the usual run has just repeated the known failures.
   const known = options.watch ? undefined : await repeatKnown(io, suite, [], signal);
   const again = await checkFixes(io, suite, known?.passing ?? [], ms / 2, signal, true);

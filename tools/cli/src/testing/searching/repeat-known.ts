@@ -170,5 +170,7 @@ export async function checkFixes(
       );
     else showUnchecked(io, longer);
   }
+  const latest = found.at(-1);
+  if (latest !== undefined) suite.options.onFailure?.(latest, codeOfTest(suite, latest.failure.test.id));
   return found;
 }

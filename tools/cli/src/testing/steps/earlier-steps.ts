@@ -70,7 +70,9 @@ export async function confirmPass(io: Io, { suite, report }: Tested, signal: Abo
   const verdict = `Step ${options.step} isn't done yet: its own tests pass, but step ${setback.step.id} fails.`;
   io.out(`\n${io.colors.red(said(io, verdict))}`);
   if (setback.kind === 'regression') io.out(wrap(describeSetback(io, setback), io.columns).join('\n'));
-  io.out(said(io, `To read step ${setback.step.id}: ${readCommand(io, lab, setback.step.id)}`));
+  options.onAdvice?.(setback.step.id);
+  if (io.hasKeys !== true)
+    io.out(said(io, `To read step ${setback.step.id}: ${readCommand(io, lab, setback.step.id)}`));
   return false;
 }
 
@@ -99,10 +101,17 @@ export async function tryEarlierSteps(io: Io, suite: SuiteRun, signal: AbortSign
   const setback = await findSetback(io, suite, runsOf(tests, suite.seeds), signal);
   if (signal.aborted) return EXIT.interrupted;
   if (setback === undefined) {
-    io.out(said(io, 'No test of an earlier step fails.'));
+    // A watch's keys should stay the last line.
+    if (io.hasKeys !== true) io.out(said(io, 'No test of an earlier step fails.'));
     return EXIT.ok;
   }
   io.out(`\n${io.colors.red(fitted(io, describeSetback(io, setback)))}`);
+  if (io.hasKeys === true && setback.kind !== 'unfinished') {
+    // The learner has no second window for the replay.
+    await explain(io, { ...suite, tests: allTests(suite.lab) }, setback.run, signal);
+    suite.options.onAdvice?.(setback.step.id);
+    return EXIT.failed;
+  }
   for (const line of earlyReport(io, setback.run)) io.err(line);
   const replay = setback.kind === 'unfinished' ? undefined : replayOfRun(io, suite, setback.run);
   io.out(`  ${replay ?? stepCommand(io, suite, setback.step.id)}`);

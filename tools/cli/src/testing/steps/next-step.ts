@@ -45,6 +45,7 @@ export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal):
   const rechecked = more.filter(({ test }) => ticked.includes(test));
   if (rechecked.length > 0) recordRuns(suite, rechecked);
   const advice = adviseStep({ ...findings, runs: [...rows, ...more] });
+  if (advice.step !== undefined) options.onAdvice?.(advice.step.id);
   showDirections(io, suite, advice, shown);
   if (!advice.isFirst && shown !== undefined) offerHelp(io, suite, advice.step, shown);
   return advice.isFirst;
@@ -81,7 +82,9 @@ function showDirections(io: Io, suite: SuiteRun, { setback, step, isFirst }: Adv
   }
   // If the failing step has passed before, the learner is further along.
   if (step === undefined || (step === setback?.step && !isFirst)) return;
-  showStep(io, lab, readSteps(lab, io.page?.tag).find(({ id }) => id === step.id) ?? step, {
+  const named = readSteps(lab, io.page?.tag).find(({ id }) => id === step.id) ?? step;
+  if (io.hasKeys === true) return io.out(fitted(io, said(io, `Work on step ${named.id}, "${named.title}".`)));
+  showStep(io, lab, named, {
     command: isFirst ? stepCommand(io, suite, step.id) : undefined,
     isStop: findStop(io, options.impl ?? '', step.id) !== undefined,
   });
@@ -92,7 +95,7 @@ function offerHelp(io: Io, { lab }: SuiteRun, step: Step | undefined, { verdict 
   const limits = verdict.kind === 'budget' ? findLimits(io, lab) : undefined;
   if (limits !== undefined) io.out(said(io, `The limits of this lab are in ${shortPath(limits)}.`));
   // A student who hasn't written the step yet isn't stuck.
-  if (step === undefined || unbegunIn(verdict) !== undefined) return;
+  if (step === undefined || unbegunIn(verdict) !== undefined || io.hasKeys === true) return;
   offerMistakes(io, lab, step.id, [step]);
 }
 

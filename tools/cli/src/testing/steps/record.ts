@@ -5,6 +5,7 @@ import type { Row, TestInfo } from '@lockstep/test-harness/runner';
 import { unbegunIn } from '@lockstep/test-harness/trace';
 import { planOf, progressOfCode, storeResults, type Built, type Result } from '../../code/progress.ts';
 import { allTests } from '../../labs/choose.ts';
+import type { TestRequest } from '../plan/prepare.ts';
 import type { Tested } from '../results/results.ts';
 
 /** The seeds with which a test must pass to count toward its step. */
@@ -14,6 +15,17 @@ const USUAL_SEEDS = Array.from({ length: COUNTING_SEEDS }, (_, i) => homeSeed(i)
 export const FIRST_SEED = '1';
 
 type Failed = Pick<Row, 'test' | 'seed' | 'verdict'>;
+
+/** True if a pass with these seeds counts toward a step. */
+export function hasUsualSeeds(seeds: readonly string[]): boolean {
+  return USUAL_SEEDS.every((seed) => seeds.includes(seed));
+}
+
+/** Returns the same request, but with the seeds that count toward a step. */
+export function withUsualSeeds(options: TestRequest): TestRequest {
+  const { seed: _, ...anySeed } = options;
+  return { ...anySeed, range: { first: 1, count: COUNTING_SEEDS, isDrawn: false } };
+}
 
 /**
  * Stores what these runs say about the lab's tests.
@@ -61,7 +73,7 @@ function failureOf(test: TestInfo, runs: readonly Failed[]): Result | undefined 
 function passOf(test: TestInfo, rows: readonly Row[]): Result | undefined {
   const [first] = rows;
   if (first === undefined) return undefined;
-  if (!USUAL_SEEDS.every((seed) => rows.some((row) => row.seed === seed)))
+  if (!hasUsualSeeds(rows.map(({ seed }) => seed)))
     return { test: test.id, status: 'pass', seeds: 1, seed: first.seed };
   const status = rows.filter((row) => !isVoid(test, row)).length < COUNTING_SEEDS ? 'void' : 'pass';
   return { test: test.id, status, seeds: COUNTING_SEEDS, seed: FIRST_SEED };

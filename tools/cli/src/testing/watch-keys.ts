@@ -1,0 +1,211 @@
+/*
+ * The keys of a watch in a terminal. {@link KEYS} defines them all. They also work during a run: a key that only prints
+ * leaves the run alone.
+ */
+import { findStep, findSteps } from '@lockstep/handouts/steps';
+import type { LabInfo } from '@lockstep/test-harness/runner';
+import { displayWidth, makeFailure } from '@lockstep/test-harness/trace';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { plannedSteps, progressInFolder, storedRuns } from '../code/progress.ts';
+import { showStepTable } from '../code/progress-table.ts';
+import { runAgain } from '../failures/run-again.ts';
+import { writeFailures } from '../failures/write-failures.ts';
+import { findStop } from '../labs/documents.ts';
+import { handoutToPrint } from '../labs/handout-order.ts';
+import { printMistakes } from '../labs/print-mistakes.ts';
+import { hintsOf, printHint, printSteps } from '../labs/step-text.ts';
+import { openInBrowser } from '../system/open.ts';
+import { fitted } from '../terminal/fitted.ts';
+import { said, type Io } from '../terminal/io.ts';
+import { readKeys, type Keyboard } from '../terminal/keyboard.ts';
+import { aboveBar, whileSaying } from '../terminal/progress.ts';
+import { shortPath } from '../terminal/shell.ts';
+import { stepsToRead } from './steps/advance.ts';
+import type { ShownFailure, Tester } from './tester.ts';
+import { attempt, type Watch } from './watch.ts';
+
+/** The watch that the keys belong to. */
+export interface Watched {
+  readonly io: Io;
+  readonly lab: LabInfo;
+  readonly impl: string;
+  readonly tester: Tester;
+  readonly watch: Watch;
+}
+
+/** What a key acts on. */
+interface Moment extends Watched {
+  /** Absent for code that follows no steps, such as Go. */
+  readonly step: string | undefined;
+  /** By step, how many hints the learner has asked for. */
+  readonly hintsRead: Map<string, number>;
+}
+
+/** What a key does now. */
+interface Offer {
+  /** Its translated name in the line of keys. */
+  readonly label: string;
+  readonly act: () => void | Promise<void>;
+  /** It starts or ends the watch's work, and prints nothing itself. */
+  readonly isControl?: true;
+}
+
+/** Each key's offer, or else a sentence on why it has none now. The line of keys has this order. */
+const KEYS: Readonly<Record<string, (now: Moment) => Offer | string>> = {
+  h: withStep(offerHint),
+  s: withStep(offerText),
+  m: withStep(({ io, lab }, step) => ({
+    label: said(io, 'mistakes'),
+    act: () => printMistakes(io, lab, step, findSteps(plannedSteps(lab), step)),
+  })),
+  l: withStep(({ io, lab, impl }, step) => ({
+    label: said(io, 'list'),
+    act: () =>
+      showStepTable(io, lab, { ...progressInFolder(lab, impl), next: findStep(plannedSteps(lab), step)?.id }),
+  })),
+  p: ({ io, tester: { failure }, watch }) =>
+    failure === undefined
+      ? said(io, 'There is no failure to show.')
+      : { label: said(io, 'failure page'), act: () => openPage(io, failure, watch.ending) },
+  n: (now) =>
+    now.tester.canSkip
+      ? { label: said(now.io, 'skip'), act: () => ask(now, 'skip'), isControl: true }
+      : said(now.io, 'You can skip only an optional step.'),
+  r: (now) => ({ label: said(now.io, 'run'), act: () => ask(now, 'test'), isControl: true }),
+  q: ({ io, watch }) => ({ label: said(io, 'quit'), act: () => watch.stop(), isControl: true }),
+};
+
+const GAP = '  ';
+
+/** Answers the user's keys until the watch ends. */
+export class WatchKeys {
+  readonly #watched: Watched;
+  readonly #hintsRead = new Map<string, number>();
+  readonly #reading = new DisposableStack();
+  /** The keys whose work isn't done yet. */
+  readonly #busy = new Set<string>();
+  #hasExplained = false;
+
+  constructor(watched: Watched, keyboard: Keyboard) {
+    const { io, watch } = watched;
+    this.#watched = { ...watched, io: aboveBar(io) };
+    const onText = (text: string): void => void this.#answer(text).catch((error) => watch.fail(error));
+    this.#reading.use(readKeys(keyboard, onText, () => watch.stop()));
+    // The last run may take a moment to end, and the terminal is the user's again meanwhile.
+    watch.ending.addEventListener('abort', () => this.#reading.dispose());
+  }
+
+  /** Prints the keys that do something now. A narrow screen gets several lines. */
+  showLine(): void {
+    const now = this.#now();
+    const { io } = now;
+    const lines: string[] = [];
+    let room = 0;
+    for (const [key, offerAt] of Object.entries(KEYS)) {
+      const offer = offerAt(now);
+      if (typeof offer === 'string') continue;
+      const [entry, width] = [`${io.colors.bold(key)}:${offer.label}`, displayWidth(`${key}:${offer.label}`)];
+      const fits = GAP.length + width <= room;
+      lines.push(fits ? `${lines.pop()}${GAP}${entry}` : entry);
+      room = fits ? room - GAP.length - width : io.columns - width;
+    }
+    io.out(lines.join('\n'));
+    this.#hasExplained = false;
+  }
+
+  [Symbol.dispose](): void {
+    this.#reading.dispose();
+  }
+
+  async #answer(text: string): Promise<void> {
+    // A Chinese input method may send full-width letters.
+    const keys = text.normalize('NFKC').toLowerCase().split('');
+    // The letters of a pasted command must not count as keys.
+    if (!keys.every((key) => Object.hasOwn(KEYS, key))) return this.#explainOnce();
+    await Promise.all(keys.map((key) => this.#press(key)));
+  }
+
+  #explainOnce(): void {
+    if (this.#hasExplained) return;
+    const { io } = this.#watched;
+    io.out(fitted(io, said(io, 'Save a file, or press one of these keys:')));
+    this.showLine();
+    this.#hasExplained = true;
+  }
+
+  async #press(key: string): Promise<void> {
+    const { io, watch } = this.#watched;
+    const offer = KEYS[key]?.(this.#now());
+    if (offer === undefined || this.#busy.has(key) || watch.ending.aborted) return;
+    if (typeof offer !== 'string' && offer.isControl === true) return offer.act();
+    io.out('');
+    if (typeof offer === 'string') io.out(fitted(io, offer));
+    else {
+      this.#busy.add(key);
+      await attempt(io, offer.act);
+      this.#busy.delete(key);
+    }
+    if (!watch.ending.aborted) this.showLine();
+  }
+
+  #now(): Moment {
+    const { lab, impl, tester } = this.#watched;
+    const step =
+      tester.step ?? (storedRuns(lab, impl).length === 0 ? undefined : progressInFolder(lab, impl).next);
+    return { ...this.#watched, step, hintsRead: this.#hintsRead };
+  }
+}
+
+function withStep(offerAt: (now: Moment, step: string) => Offer | string): (now: Moment) => Offer | string {
+  return (now) =>
+    now.step === undefined ? said(now.io, "This watch isn't at a step.") : offerAt(now, now.step);
+}
+
+function ask({ tester, watch }: Watched, request: Tester['request']): void {
+  tester.request = request;
+  watch.restart();
+}
+
+/** After the last hint comes the first one again, because it may have left the screen. */
+function offerHint({ io, lab, hintsRead }: Moment, step: string): Offer | string {
+  const hints = stepsToRead(io, lab, step).flatMap((one) => hintsOf(io, lab, one));
+  const read = hintsRead.get(step) ?? 0;
+  const number = (read % hints.length) + 1;
+  const hint = hints[number - 1];
+  if (hint === undefined) return said(io, `Step ${step} has no hints.`);
+  const act = (): void => {
+    hintsRead.set(step, read + 1);
+    printHint(io, lab, hint, number);
+  };
+  return { label: `${said(io, 'hint')} ${number}/${hints.length}`, act };
+}
+
+function offerText({ io, lab, impl }: Moment, step: string): Offer | string {
+  if (handoutToPrint(io, lab) === undefined)
+    return said(io, `This copy of Lockstep has no handout for ${lab.id}.`);
+  const act = (): void => printSteps(io, lab, stepsToRead(io, lab, step), findStop(io, impl, step));
+  return { label: said(io, `read step ${step}`), act };
+}
+
+async function openPage(io: Io, shown: ShownFailure, signal: AbortSignal): Promise<void> {
+  // The check of a fix writes no page, and a later run of the same test may have removed one.
+  const page =
+    shown.page !== undefined && existsSync(shown.page) ? shown.page : await writePage(io, shown, signal);
+  if (page === undefined) return;
+  io.out(said(io, `The failure's page: ${shortPath(resolve(page))}`));
+  if (!(await openInBrowser(resolve(page))))
+    io.out(fitted(io, said(io, "Couldn't start a browser. Open the page yourself.")));
+}
+
+async function writePage(
+  io: Io,
+  { failure, loaded }: ShownFailure,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const row = await whileSaying(io, `recording ${failure.test.id}`, runAgain(failure, loaded, { signal }));
+  if (signal.aborted) return undefined;
+  const recorded = (row && makeFailure(row, failure)) ?? failure;
+  const [written] = await writeFailures(io, [recorded], loaded, { isRare: () => false });
+  return written?.page;
+}
