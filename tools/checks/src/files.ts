@@ -1,3 +1,4 @@
+import { OUR_FOLDERS } from '@lockstep/nx-plugin/work/folders';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -22,6 +23,7 @@ export function filesIn(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
     if (!entry.isDirectory()) return [path];
-    return SKIPPED.has(entry.name) ? [] : filesIn(path);
+    const isUsers = folder === ROOT && !OUR_FOLDERS.includes(entry.name);
+    return isUsers || SKIPPED.has(entry.name) ? [] : filesIn(path);
   });
 }

@@ -1,6 +1,7 @@
 /* The parts of the release gate, `npm run test:full`, and their records. */
 import { writeWhole } from '@lockstep/files';
 import type { Counts } from '@lockstep/nx-plugin/executors/test/counts';
+import { WORK_TAG } from '@lockstep/nx-plugin/work/folders';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from './files.ts';
@@ -29,8 +30,10 @@ export function packagesOf(parts: readonly string[]): string[] | undefined {
   const folders = Object.entries(FOLDERS).flatMap(([part, own]) =>
     parts.includes(part) === hasRest ? [] : own,
   );
-  if (folders.length === 0) return hasRest ? [] : undefined;
-  return [hasRest ? '--exclude' : '--projects', folders.map((folder) => `directory:${folder}`).join()];
+  const patterns = folders.map((folder) => `directory:${folder}`);
+  // A learner's work belongs to no part.
+  if (hasRest) return ['--exclude', [`tag:${WORK_TAG}`, ...patterns].join()];
+  return patterns.length === 0 ? undefined : ['--projects', patterns.join()];
 }
 
 /** Replaces the records of the parts that ran. Returns a line for each, and for each other part that last failed. */

@@ -56,7 +56,7 @@ async function main(): Promise<number> {
   }
   const named = command.args.flatMap((name) => (name === 'tidy' ? ['documents', 'lint'] : name));
   const isChosen = (name: string): boolean => named.length === 0 || named.includes(name);
-  const packages = values.full ? packagesOf(known.filter(isChosen)) : [];
+  const packages = packagesOf(values.full ? known.filter(isChosen) : PARTS);
   const hasTests = values.full ? packages !== undefined : isChosen('tests') && !values.static;
   const checks = Object.entries(values.full ? { ...CHECKS, translations: 'translations' } : CHECKS).filter(
     ([name]) => isChosen(values.full ? 'rest' : name),

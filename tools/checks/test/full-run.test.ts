@@ -12,8 +12,8 @@ test('the weekly workflow runs every part of the full run', () => {
 
 test('the part "rest" has exactly the packages that no other part has', () => {
   const [flag, others] = packagesOf(PARTS.filter((part) => part !== 'rest')) ?? [];
-  expect([flag, packagesOf(['rest'])]).toEqual(['--projects', ['--exclude', others]]);
-  expect([packagesOf(PARTS), packagesOf(['searches'])]).toEqual([[], undefined]);
+  expect([flag, packagesOf(['rest'])]).toEqual(['--projects', ['--exclude', `tag:work,${others}`]]);
+  expect([packagesOf(PARTS), packagesOf(['searches'])]).toEqual([['--exclude', 'tag:work'], undefined]);
 });
 
 test("a failed part's record stays until that part passes", () => {

@@ -1,9 +1,12 @@
+import { OUR_FOLDERS } from '@lockstep/nx-plugin/work/folders';
 import type { ProjectGraph } from '@nx/devkit';
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, matchesGlob, relative, sep } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
+import nxJson from '../../../nx.json' with { type: 'json' };
 import { REPO_ROOT } from '../../../test-harness/runner/src/repo.ts';
-import { askNx, inputsOf, inputsOfAll } from './nx-tasks.ts';
+import { filesIn, ROOT } from '../src/files.ts';
+import { askNx, inputsOf, inputsOfAll, ourProjects } from './nx-tasks.ts';
 import { Sources } from './sources.ts';
 
 /** The tests of these packages read, pack or copy the whole repository. */
@@ -19,7 +22,7 @@ let sources: Sources;
 let inputs: ReadonlyMap<string, ReadonlySet<string>>;
 
 beforeAll(() => {
-  ({ graph } = askNx('graph', '--print') as { graph: ProjectGraph });
+  graph = ourProjects();
   inputs = inputsOfAll(graph);
   sources = new Sources(packages());
 });
@@ -149,6 +152,21 @@ test('all code is linted and compiled, and a new dependency or compiler option r
   const tests = [...inputs.keys()].filter((target) => target.endsWith(':test'));
   for (const path of ['package-lock.json', 'tsconfig.base.json', 'vitest.config.ts'])
     expect(changed(path)).toEqual(expect.arrayContaining(tests));
+});
+
+test.each(['everything', 'code', 'product'])("the input %s has no folder of the user's", (name) => {
+  const patterns = nxJson.namedInputs[name as 'code'].filter((input) => input.startsWith('{workspaceRoot}/'));
+  for (const path of ['work/raft/raft.ts', 'mine/raft/tsconfig.json'])
+    expect(patterns.filter((pattern) => matchesGlob(path, pattern.replace('{workspaceRoot}/', '')))).toEqual(
+      [],
+    );
+});
+
+test('each of our folders is an input of the checks that read everything', () => {
+  for (const folder of OUR_FOLDERS)
+    expect(changed(relative(ROOT, filesIn(join(ROOT, folder))[0] ?? '').replaceAll(sep, '/'))).toContain(
+      '.:format',
+    );
 });
 
 test('packages have no circular dependencies', () => {

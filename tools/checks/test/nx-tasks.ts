@@ -1,4 +1,5 @@
 /* Asks Nx's command line for the projects, and for the files that each cached task depends on. */
+import { WORK_TAG } from '@lockstep/nx-plugin/work/folders';
 import type { ProjectGraph } from '@nx/devkit';
 import { braceExpand, Minimatch } from 'minimatch';
 import { execFileSync } from 'node:child_process';
@@ -28,6 +29,13 @@ export function askNx(...args: readonly string[]): unknown {
   return JSON.parse(readFileSync(file, 'utf8'));
 }
 
+/** Returns the project graph without a learner's work, which this clone may have. */
+export function ourProjects(): ProjectGraph {
+  const { graph } = askNx('graph', '--print') as { graph: ProjectGraph };
+  const ours = Object.entries(graph.nodes).filter(([, { data }]) => data.tags?.includes(WORK_TAG) !== true);
+  return { ...graph, nodes: Object.fromEntries(ours) };
+}
+
 /** Returns the files that Nx hashes for a task, such as `raft:test`. This takes a second. */
 export function inputsOf(task: string): string[] {
   return (askNx('show', 'target', 'inputs', task, '--json') as { files: string[] }).files;
@@ -44,7 +52,13 @@ export function inputsOfAll({ nodes }: ProjectGraph): Map<string, ReadonlySet<st
       .map((target) => ({ name, root, target })),
   );
   const targets = new Set(tasks.map(({ target }) => target));
-  const { taskPlans } = askNx('run-many', '-t', ...targets, '--graph=stdout') as {
+  const { taskPlans } = askNx(
+    'run-many',
+    '-t',
+    ...targets,
+    `--exclude=tag:${WORK_TAG}`,
+    '--graph=stdout',
+  ) as {
     taskPlans: Record<string, string[]>;
   };
 

@@ -7,11 +7,13 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   symlinkSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { OUR_FOLDERS } from '../../nx-plugin/src/work/folders.ts';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 const NOT_COPIED = new Set(['node_modules', '.git', '.nx', '.lockstep', 'work', 'tmp', 'dist', 'coverage']);
@@ -47,7 +49,7 @@ export function copyWorkspace(
 ): CopiedWorkspace {
   cpSync(root, copy, {
     recursive: true,
-    filter: (path) => path === root || !NOT_COPIED.has(basename(path)),
+    filter: (path) => path === root || !(NOT_COPIED.has(basename(path)) || isUsersFolder(path)),
   });
   for (const folder of ['', ...packageFolders(copy)]) linkDependencies(folder, copy, place);
   return {
@@ -56,6 +58,11 @@ export function copyWorkspace(
     run: (program, ...args) => run(copy, join(copy, 'node_modules/.bin', program), args),
     delete: () => rmSync(copy, { recursive: true, force: true }),
   };
+}
+
+function isUsersFolder(path: string): boolean {
+  if (dirname(path) !== root || OUR_FOLDERS.includes(basename(path))) return false;
+  return statSync(path, { throwIfNoEntry: false })?.isFile() !== true;
 }
 
 function packageFolders(workspace: string): string[] {

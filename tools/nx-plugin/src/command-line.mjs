@@ -11,6 +11,9 @@ const WITH_VALUE = flags(`
 /** In `run-many` and `affected`, these take every word up to the next flag. Elsewhere they take one. */
 const WITH_LIST = flags('exclude files p projects t target targets');
 
+/** The options of `lockstep test` that take a value and name no file. */
+const REPEATABLE = ['--part', '--step', '--test', '--seed', '--seeds', '--first-seed', '--jobs', '--lang'];
+
 /**
  * Returns the arguments that the target gets from the words after `nx`. Throws if they stand on both sides of `--`,
  * because Nx would silently drop those before it.
@@ -25,6 +28,21 @@ export function targetArguments(words) {
   if (dropped.length > 0)
     throw new Error(`Nx would ignore "${dropped.join(' ')}". Put all of the target's arguments after "--".`);
   return words.slice(separator + 1);
+}
+
+/**
+ * True if the arguments only choose tests and fixed seeds, so that the same code gives the same result again.
+ *
+ * @param {readonly string[]} args
+ * @returns {boolean}
+ */
+export function isRepeatable(args) {
+  const [flag, value, ...rest] = args.flatMap((word, index) =>
+    index === 0 ? word.split(/=(.*)/s, 2) : word,
+  );
+  if (flag === undefined) return true;
+  if (flag === '--bail') return isRepeatable(args.slice(1));
+  return REPEATABLE.includes(flag) && value !== undefined && value !== 'random' && isRepeatable(rest);
 }
 
 /**

@@ -2,6 +2,7 @@ import { writeWhole } from '@lockstep/files';
 import { join, relative, resolve, sep } from 'node:path';
 import type { ExecutorContext, TaskGraph } from '@nx/devkit';
 import { parseCLI, startVitest, type TestModule } from 'vitest/node';
+import { refusalInWork } from '../../work/our-code.ts';
 import type { PassedOptions } from '../arguments.ts';
 import { refusalOf } from './check-arguments.ts';
 import { countsFile, type Counts } from './counts.ts';
@@ -45,8 +46,10 @@ async function runVitest(
   names: readonly string[],
   { args = [] }: PassedOptions = {},
 ): Promise<(name: string) => TaskResult> {
-  const { root, projectsConfigurations } = context;
-  const refusal = refusalOf(args, names[0] ?? '', root);
+  const { root, cwd, projectsConfigurations } = context;
+  const [project = ''] = names;
+  const refusal =
+    refusalInWork(root, cwd, { project, target: 'test', args }) ?? refusalOf(args, project, root);
   if (refusal !== undefined) return () => ({ success: false, terminalOutput: `${refusal}\n` });
   const folderOf = (name: string): string =>
     join(root, projectsConfigurations.projects[name]?.root ?? '', 'test/');
