@@ -3,3 +3,6 @@ export function targetArguments(words: readonly string[]): string[];
 
 /** True if the arguments only choose tests and fixed seeds, so that the same code gives the same result again. */
 export function isRepeatable(args: readonly string[]): boolean;
+
+/** True if the words after `nx` may select several projects. */
+export function runsMany(words: readonly string[]): boolean;

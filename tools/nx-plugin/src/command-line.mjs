@@ -46,12 +46,21 @@ export function isRepeatable(args) {
 }
 
 /**
+ * True if the words after `nx` may select several projects.
+ *
+ * @param {readonly string[]} words
+ */
+export function runsMany(words) {
+  return /^(run-many|affected)/.test(words[0] ?? '');
+}
+
+/**
  * Removes Nx's flags with their values, and the words that name the task.
  *
  * @param {readonly string[]} words
  */
 function withoutNxWords(words) {
-  const isForMany = /^(run-many|affected)/.test(words[0] ?? '');
+  const isForMany = runsMany(words);
   // One task has two names, as in `test raft` or `run raft:test`.
   let namesLeft = isForMany ? 1 : 2;
   let valuesLeft = 0;
@@ -59,6 +68,8 @@ function withoutNxWords(words) {
     if (word.startsWith('-')) {
       const count = valueCount(word, words[index + 1] ?? '', isForMany);
       valuesLeft = count ?? 0;
+      // In a project's folder, its name is optional. So in `lab --step 5`, the 5 is no name.
+      if (count === undefined) namesLeft = 0;
       return count === undefined;
     }
     if (valuesLeft > 0) valuesLeft--;

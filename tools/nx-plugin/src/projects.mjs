@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { isRepeatable, targetArguments } from './command-line.mjs';
+import { isRepeatable, runsMany, targetArguments } from './command-line.mjs';
 
 /** A project's checks read its own files, and the types of everything that it imports. */
 const TYPES = ['default', '^default', '{workspaceRoot}/{package-lock,tsconfig*}.json'];
@@ -30,6 +30,8 @@ export const preTasksExecution = (_options, { argv }) => {
   const args = targetArguments(argv.slice(2));
   // Nx's own key has the arguments as numbers, so it takes step 1.10 for step 1.1.
   process.env['LOCKSTEP_NX_RUN'] = isRepeatable(args) ? JSON.stringify(args) : randomUUID();
+  // Nx prints a task's heading twice if it's alone in a batch.
+  if (!runsMany(argv.slice(2))) process.env['NX_BATCH_MODE'] ??= 'false';
   // Nx would set FORCE_COLOR for every task. That overrides NO_COLOR, and each Node process then warns about it.
   if (process.env['NO_COLOR']) process.env['FORCE_COLOR'] ??= '0';
 };

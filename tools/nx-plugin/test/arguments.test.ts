@@ -48,6 +48,7 @@ describe("Nx's command line", () => {
     ['run-many -t test lint -p raft kv --exclude zab --outputStyle stream', ''],
     ['affected -t test --base main', ''],
     ['lint --fix', '--fix'],
+    ['lab --step 5', '--step 5'],
     ['lint raft --verbose ../other', '../other'],
     ['lint raft --exclude zab ../other', '../other'],
     ['run-many --targets=lint ../other', '../other'],

@@ -4,6 +4,7 @@ import type { ExecutorContext, TaskGraph } from '@nx/devkit';
 import { parseCLI, startVitest, type TestModule } from 'vitest/node';
 import { refusalInWork } from '../../work/our-code.ts';
 import type { PassedOptions } from '../arguments.ts';
+import type { Outcome } from '../lockstep.ts';
 import { refusalOf } from './check-arguments.ts';
 import { countsFile, type Counts } from './counts.ts';
 import { progressReporter } from './progress.ts';
@@ -13,6 +14,13 @@ import { stuckWorkersReporter } from './stuck-workers.ts';
 interface TaskResult {
   readonly success: boolean;
   readonly terminalOutput: string;
+}
+
+interface PackageResult {
+  readonly success: boolean;
+  /** What vitest's own output doesn't say. */
+  readonly lines: readonly string[];
+  readonly counts?: Counts;
 }
 
 /**
@@ -28,16 +36,20 @@ export async function* testPackages(
   const tasks = Object.values(taskGraph.tasks);
   const names = tasks.map(({ target }) => target.project);
   const resultOf = await runVitest(context, names, options[tasks[0]?.id ?? '']);
-  for (const { id, target } of tasks) yield { task: id, result: resultOf(target.project) };
+  for (const { id, target } of tasks) {
+    const { success, lines, counts } = resultOf(target.project);
+    // vitest prints only the total of all packages.
+    const total = counts === undefined ? [] : [`${counts.passed} passed, ${counts.failed} failed`];
+    yield { task: id, result: { success, terminalOutput: `${[...lines, ...total].join('\n')}\n` } };
+  }
 }
 
-/** Tests one package. Nx uses this with `--batch=false`. */
-export async function testPackage(options: PassedOptions, context: ExecutorContext): Promise<TaskResult> {
+/** Tests one package. Nx uses this for a single project, and with `--batch=false`. */
+export async function testPackage(options: PassedOptions, context: ExecutorContext): Promise<Outcome> {
   const { projectName: name = '' } = context;
-  const result = (await runVitest(context, [name], options))(name);
-  // Nx prints this field only for a batch.
-  process.stdout.write(result.terminalOutput);
-  return result;
+  const { success, lines } = (await runVitest(context, [name], options))(name);
+  for (const line of lines) process.stdout.write(`${line}\n`);
+  return { success };
 }
 
 /** Runs vitest. The returned function gives a package's result, and writes its counts for Nx to cache. */
@@ -45,12 +57,12 @@ async function runVitest(
   context: ExecutorContext,
   names: readonly string[],
   { args = [] }: PassedOptions = {},
-): Promise<(name: string) => TaskResult> {
+): Promise<(name: string) => PackageResult> {
   const { root, cwd, projectsConfigurations } = context;
   const [project = ''] = names;
   const refusal =
     refusalInWork(root, cwd, { project, target: 'test', args }) ?? refusalOf(args, project, root);
-  if (refusal !== undefined) return () => ({ success: false, terminalOutput: `${refusal}\n` });
+  if (refusal !== undefined) return () => ({ success: false, lines: [refusal] });
   const folderOf = (name: string): string =>
     join(root, projectsConfigurations.projects[name]?.root ?? '', 'test/');
   const { filter, options } = parseCLI(['vitest', 'run', ...args]);
@@ -95,10 +107,8 @@ async function runVitest(
     const pointer = isLab
       ? [`These are the project's own tests. For the lab's points, run: npx nx lab ${name}`]
       : [];
-    const terminalOutput = [...notes, ...pointer, `${counts.passed} passed, ${counts.failed} failed\n`].join(
-      '\n',
-    );
-    return { success: !isEmpty && unsound.length === 0 && counts.failed === 0, terminalOutput };
+    const success = !isEmpty && unsound.length === 0 && counts.failed === 0;
+    return { success, lines: [...notes, ...pointer], counts };
   };
 }
 

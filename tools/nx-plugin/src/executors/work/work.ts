@@ -1,6 +1,6 @@
 /* The targets of a learner's work. They run in the user's folder, so that the commands in a report work from there. */
 import type { ExecutorContext } from '@nx/devkit';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { isRepeatable } from '../../command-line.mjs';
 import { codeDigest, digestVariable, type Place } from '../../work/digest.ts';
 import { filesBelow, projectName, USUAL_PLACE, workAround } from '../../work/folders.ts';
@@ -84,7 +84,7 @@ async function testWithLockstep(place: Place, args: readonly string[]): Promise<
         "  labTests('kv', { with: ['raft=../raft'] })",
     );
   if (id === undefined) return failWithoutLab(place);
-  const below = layers.flatMap((layer) => ['--with', `${layer.id}=${layer.choice}`]);
+  const below = layers.flatMap((layer) => ['--with', `${layer.id}=${typedFrom(cwd, layer.choice)}`]);
   return runLockstep(root, ['test', id, '--impl', shown(place), ...below, ...args], cwd);
 }
 
@@ -111,4 +111,11 @@ function placeOf({ root, cwd, projectName: name = '', projectsConfigurations }: 
 /** Returns the work folder's path as the user would type it. */
 function shown({ root, cwd, folder }: Place): string {
   return relative(cwd, join(root, folder)) || '.';
+}
+
+/** Shortens a layer's path. It keeps a separator, or a missing folder `paxos` would stand for our Paxos. */
+function typedFrom(cwd: string, choice: string): string {
+  if (!isAbsolute(choice)) return choice;
+  const path = relative(cwd, choice);
+  return path.includes(sep) ? path : `.${sep}${path}`;
 }
