@@ -11,8 +11,14 @@ export const OUR_FOLDERS = ['.ci', '.github', 'docs', 'examples', 'labs', 'libs'
 /** Where `lockstep new` puts work unless the user names a folder. */
 export const USUAL_PLACE = 'work';
 
+/** The file in a work folder that stands for the graded tests in vitest. */
+export const LAB_TEST_FILE = 'lab.test.mjs';
+
+/** A work folder's copy of the API's types. */
+export const TYPES_FOLDER = '.lockstep-api';
+
 /** `lockstep new` writes both. One is enough, because a learner may delete the first or not commit the second. */
-const MARKS = ['lab.test.mjs', '.lockstep-api'];
+const MARKS = [LAB_TEST_FILE, TYPES_FOLDER];
 
 /** Every Nx command searches, so a large tree of data must not slow it down. */
 const MOST_LEVELS = 4;

@@ -11,7 +11,7 @@ import type {
 import { join } from 'node:path';
 import { targetArguments } from '../command-line.mjs';
 import { codeDigest, codeFiles, digestVariable, seedsDigest } from './digest.ts';
-import { findWorkFolders, fromRoot, projectName, WORK_TAG } from './folders.ts';
+import { findWorkFolders, fromRoot, projectName, TYPES_FOLDER, WORK_TAG } from './folders.ts';
 import { refusalInWork } from './our-code.ts';
 import { readSettings } from './settings.ts';
 
@@ -69,10 +69,12 @@ function projectIn(root: string, folder: string): ProjectConfiguration {
   // The digest decides about the cache. `nx affected` needs the files' names too.
   const others = codeFiles({ root, cwd: root, folder })
     .map((file) => fromRoot(root, file))
-    .filter((path) => !path.startsWith(`${folder}/`) && !path.startsWith('../'))
-    .map((path) => `{workspaceRoot}/${path}`);
-  const inputs = ['default', 'lockstep', ...others, { env: digestVariable(folder, 'CODE') }];
+    .filter((path) => !path.startsWith(`${folder}/`) && !path.startsWith('../'));
+  // Nx fails on `{projectRoot}` if Git ignores all of a project's files.
+  const files = [`${globOf(folder)}/**/*`, ...others.map(globOf)];
+  const inputs = [...files, 'lockstep', 'arguments', { env: digestVariable(folder, 'CODE') }];
   const testInputs = [...inputs, 'seeds', { env: digestVariable(folder, 'SEEDS') }];
+  const types = { fileset: `${globOf(`${folder}/${TYPES_FOLDER}`)}/**/*`, includeIgnored: true };
   return {
     name: projectName(folder),
     root: folder,
@@ -80,7 +82,7 @@ function projectIn(root: string, folder: string): ProjectConfiguration {
     targets: {
       lab: target('lab', "Runs the lab's graded tests on this folder", testInputs),
       test: target('test', 'Runs the tests that you wrote', testInputs),
-      typecheck: target('typecheck', "Checks this folder's types", inputs),
+      typecheck: target('typecheck', "Checks this folder's types", [...inputs, types]),
       submit: target('submit', 'Writes the archive to hand in'),
     },
   };
@@ -97,4 +99,9 @@ function target(
     ...(inputs && { inputs }),
     metadata: { description },
   };
+}
+
+/** Nx has no escape that works on every system, so a wildcard stands for each special character. */
+function globOf(path: string): string {
+  return `{workspaceRoot}/${path.replace(/[*[\]{}()!|,\\]/g, '?')}`;
 }

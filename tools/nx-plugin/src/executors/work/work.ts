@@ -3,7 +3,7 @@ import type { ExecutorContext } from '@nx/devkit';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { isRepeatable } from '../../command-line.mjs';
 import { codeDigest, digestVariable, type Place } from '../../work/digest.ts';
-import { filesBelow, projectName, USUAL_PLACE, workAround } from '../../work/folders.ts';
+import { filesBelow, LAB_TEST_FILE, projectName, USUAL_PLACE, workAround } from '../../work/folders.ts';
 import { readSettings, SETTINGS_FILE } from '../../work/settings.ts';
 import type { PassedOptions } from '../arguments.ts';
 import { fail, runLockstep, runProgram, type Outcome } from '../lockstep.ts';
@@ -13,8 +13,6 @@ type Task = (place: Place, args: readonly string[]) => Promise<Outcome>;
 
 const OWN_TEST = /\.lockstep\.ts$/i;
 const UNIT_TEST = /\.(?:test|spec)\.[cm]?[jt]sx?$/;
-/** This file stands for the graded tests in vitest. */
-const LAB_TEST_FILE = 'lab.test.mjs';
 
 /** Runs `lockstep test` on the folder and its lower layers. */
 export const lab: Executor = cached(testWithLockstep);
