@@ -1,4 +1,4 @@
-import { OUR_FOLDERS } from '@lockstep/nx-plugin/work/folders';
+import { OUR_FOLDERS } from '@lockstep/nx-plugin/learner/folders';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 

@@ -1,7 +1,7 @@
 /* The parts of the release gate, `npm run test:full`, and their records. */
 import { writeWhole } from '@lockstep/files';
 import type { Counts } from '@lockstep/nx-plugin/executors/test/counts';
-import { WORK_TAG } from '@lockstep/nx-plugin/work/folders';
+import { WORK_TAG } from '@lockstep/nx-plugin/learner/folders';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from './files.ts';

@@ -1,4 +1,4 @@
-import { OUR_FOLDERS } from '@lockstep/nx-plugin/work/folders';
+import { OUR_FOLDERS } from '@lockstep/nx-plugin/learner/folders';
 import type { ProjectGraph } from '@nx/devkit';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, matchesGlob, relative, sep } from 'node:path';

@@ -1,5 +1,5 @@
 /* Asks Nx's command line for the projects, and for the files that each cached task depends on. */
-import { WORK_TAG } from '@lockstep/nx-plugin/work/folders';
+import { WORK_TAG } from '@lockstep/nx-plugin/learner/folders';
 import type { ProjectGraph } from '@nx/devkit';
 import { braceExpand, Minimatch } from 'minimatch';
 import { execFileSync } from 'node:child_process';

@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { OUR_FOLDERS } from '../../nx-plugin/src/work/folders.ts';
+import { OUR_FOLDERS } from '../../nx-plugin/src/learner/folders.ts';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 const NOT_COPIED = new Set(['node_modules', '.git', '.nx', '.lockstep', 'work', 'tmp', 'dist', 'coverage']);
@@ -34,6 +34,8 @@ export interface CopiedWorkspace {
   link(): void;
   /** Runs a program of `node_modules/.bin`. */
   run(program: string, ...args: string[]): Promise<Ended>;
+  /** Does the same in a folder of the copy. */
+  runIn(folder: string, program: string, ...args: string[]): Promise<Ended>;
   delete(): void;
 }
 
@@ -56,6 +58,8 @@ export function copyWorkspace(
     root: copy,
     link: () => linkPackages(copy),
     run: (program, ...args) => run(copy, join(copy, 'node_modules/.bin', program), args),
+    runIn: (folder, program, ...args) =>
+      run(join(copy, folder), join(copy, 'node_modules/.bin', program), args),
     delete: () => rmSync(copy, { recursive: true, force: true }),
   };
 }

@@ -5,11 +5,11 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_SEEDS } from '../../cli/src/terminal/seed-option.ts';
 import { isRepeatable } from '../src/command-line.mjs';
-import { codeDigest, seedsDigest, USUAL_SEEDS } from '../src/work/digest.ts';
-import { findWorkFolders } from '../src/work/folders.ts';
-import { refusalInWork } from '../src/work/our-code.ts';
-import { createNodes } from '../src/work/plugin.ts';
-import { readSettings } from '../src/work/settings.ts';
+import { codeDigest, seedsDigest, USUAL_SEEDS } from '../src/learner/digest.ts';
+import { findWorkFolders } from '../src/learner/folders.ts';
+import { refusalInWork } from '../src/learner/our-code.ts';
+import { createNodes } from '../src/learner/plugin.ts';
+import { readSettings } from '../src/learner/settings.ts';
 
 let top = '';
 let root = '';

@@ -1,5 +1,5 @@
 import type { ExecutorContext } from '@nx/devkit';
-import { workAround } from '../../work/folders.ts';
+import { workAround } from '../../learner/folders.ts';
 import { argumentsOf, hasOption, type PassedOptions } from '../arguments.ts';
 import { runLockstep, type Outcome } from '../lockstep.ts';
 

@@ -1,5 +1,5 @@
 import type { ExecutorContext } from '@nx/devkit';
-import { refusalInWork } from '../../work/our-code.ts';
+import { refusalInWork } from '../../learner/our-code.ts';
 import { argumentsOf, type PassedOptions } from '../arguments.ts';
 import { fail, runLockstep, type Outcome } from '../lockstep.ts';
 

@@ -2,7 +2,7 @@ import { writeWhole } from '@lockstep/files';
 import { join, relative, resolve, sep } from 'node:path';
 import type { ExecutorContext, TaskGraph } from '@nx/devkit';
 import { parseCLI, startVitest, type TestModule } from 'vitest/node';
-import { refusalInWork } from '../../work/our-code.ts';
+import { refusalInWork } from '../../learner/our-code.ts';
 import type { PassedOptions } from '../arguments.ts';
 import type { Outcome } from '../lockstep.ts';
 import { refusalOf } from './check-arguments.ts';

@@ -14,11 +14,8 @@ export const USUAL_PLACE = 'work';
 /** The file in a work folder that stands for the graded tests in vitest. */
 export const LAB_TEST_FILE = 'lab.test.mjs';
 
-/** A work folder's copy of the API's types. */
-export const TYPES_FOLDER = '.lockstep-api';
-
 /** `lockstep new` writes both. One is enough, because a learner may delete the first or not commit the second. */
-const MARKS = [LAB_TEST_FILE, TYPES_FOLDER];
+const MARKS = [LAB_TEST_FILE, '.lockstep-api'];
 
 /** Every Nx command searches, so a large tree of data must not slow it down. */
 const MOST_LEVELS = 4;

@@ -2,9 +2,9 @@
 import type { ExecutorContext } from '@nx/devkit';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { isRepeatable } from '../../command-line.mjs';
-import { codeDigest, digestVariable, type Place } from '../../work/digest.ts';
-import { filesBelow, LAB_TEST_FILE, projectName, USUAL_PLACE, workAround } from '../../work/folders.ts';
-import { readSettings, SETTINGS_FILE } from '../../work/settings.ts';
+import { codeDigest, digestVariable, type Place } from '../../learner/digest.ts';
+import { filesBelow, LAB_TEST_FILE, projectName, USUAL_PLACE, workAround } from '../../learner/folders.ts';
+import { readSettings, SETTINGS_FILE } from '../../learner/settings.ts';
 import type { PassedOptions } from '../arguments.ts';
 import { fail, runLockstep, runProgram, type Outcome } from '../lockstep.ts';
 

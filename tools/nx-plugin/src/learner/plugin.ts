@@ -11,9 +11,11 @@ import type {
 import { join } from 'node:path';
 import { targetArguments } from '../command-line.mjs';
 import { codeDigest, codeFiles, digestVariable, seedsDigest } from './digest.ts';
-import { findWorkFolders, fromRoot, projectName, TYPES_FOLDER, WORK_TAG } from './folders.ts';
+import { findWorkFolders, fromRoot, projectName, WORK_TAG } from './folders.ts';
 import { refusalInWork } from './our-code.ts';
 import { readSettings } from './settings.ts';
+
+type Inputs = NonNullable<TargetConfiguration['inputs']>;
 
 /** The pattern only makes Nx call us. One that named a work folder's file would make its deletion affect every project. */
 export const createNodes: CreateNodes = [
@@ -73,32 +75,25 @@ function projectIn(root: string, folder: string): ProjectConfiguration {
   // Nx fails on `{projectRoot}` if Git ignores all of a project's files.
   const files = [`${globOf(folder)}/**/*`, ...others.map(globOf)];
   const inputs = [...files, 'lockstep', 'arguments', { env: digestVariable(folder, 'CODE') }];
-  const testInputs = [...inputs, 'seeds', { env: digestVariable(folder, 'SEEDS') }];
-  const types = { fileset: `${globOf(`${folder}/${TYPES_FOLDER}`)}/**/*`, includeIgnored: true };
+  const seeds = ['seeds', { env: digestVariable(folder, 'SEEDS') }];
+  // A unit test or the compiler may read any file in the folder, whether Git ignores it or not.
+  const written = ['.lockstep', '.git', 'node_modules'].map((name) => `!${globOf(folder)}/${name}/**/*`);
+  const all = [`${globOf(folder)}/**/*`, ...written].map((fileset) => ({ fileset, includeIgnored: true }));
   return {
     name: projectName(folder),
     root: folder,
     tags: [WORK_TAG],
     targets: {
-      lab: target('lab', "Runs the lab's graded tests on this folder", testInputs),
-      test: target('test', 'Runs the tests that you wrote', testInputs),
-      typecheck: target('typecheck', "Checks this folder's types", [...inputs, types]),
-      submit: target('submit', 'Writes the archive to hand in'),
+      lab: target('lab', "Runs the lab's graded tests on this folder", [...inputs, ...seeds]),
+      test: target('test', 'Runs the tests that you wrote', [...inputs, ...seeds, ...all]),
+      typecheck: target('typecheck', "Checks this folder's types", [...inputs, ...all]),
+      submit: { ...target('submit', 'Writes the archive to hand in', inputs), cache: false },
     },
   };
 }
 
-function target(
-  name: string,
-  description: string,
-  inputs?: TargetConfiguration['inputs'],
-): TargetConfiguration {
-  return {
-    executor: `@lockstep/nx-plugin:work-${name}`,
-    cache: inputs !== undefined,
-    ...(inputs && { inputs }),
-    metadata: { description },
-  };
+function target(name: string, description: string, inputs: Inputs): TargetConfiguration {
+  return { executor: `@lockstep/nx-plugin:work-${name}`, cache: true, inputs, metadata: { description } };
 }
 
 /** Nx has no escape that works on every system, so a wildcard stands for each special character. */
