@@ -136,7 +136,7 @@ describe("a store's digest", () => {
   test.each([
     ['another lab', 'work/dynamo/dynamo.ts', ''],
     ['a log', 'work/kv/out.txt', ''],
-    ['a failure with a usual seed', '.lockstep/known/kv-1/a.json', note({ seed: '5' })],
+    ['a failure with a usual seed', '.lockstep/known/kv-1/a.json', note({ seed: '5', plan: { rounds: [] } })],
     ["another lab's failure", '.lockstep/known/raft-1/a.json', note({ seed: '812' })],
     ['a damaged note', '.lockstep/known/kv-1/a.json', '{'],
   ])('stays the same with %s', (_, path, text) => {

@@ -66,7 +66,8 @@ export function seedsDigest({ root, cwd, folder }: Place): string {
 function unusualRunIn(note: string): string[] {
   try {
     const { test, seed, overrides = {}, plan = null } = JSON.parse(textOf(note)) as Record<string, unknown>;
-    const isUsual = USUAL_SEEDS.includes(String(seed)) && JSON.stringify([overrides, plan]) === '[{},null]';
+    // Without overrides, the plan is the seed's own.
+    const isUsual = USUAL_SEEDS.includes(String(seed)) && JSON.stringify(overrides) === '{}';
     return isUsual ? [] : [JSON.stringify([test, seed, overrides, plan])];
   } catch {
     // `lockstep test` skips a damaged note too.

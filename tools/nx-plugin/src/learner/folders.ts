@@ -1,4 +1,4 @@
-/* Finds the folders of `lockstep new`. It reads the disk, because Nx's own list of files lacks those that Git ignores. */
+/* Finds the folders of `lockstep new`. It reads the disk, because Nx doesn't list the files that Git ignores. */
 import { existsSync, readdirSync, type Dirent } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 

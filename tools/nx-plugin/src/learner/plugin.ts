@@ -17,7 +17,7 @@ import { readSettings } from './settings.ts';
 
 type Inputs = NonNullable<TargetConfiguration['inputs']>;
 
-/** The pattern only makes Nx call us. One that named a work folder's file would make its deletion affect every project. */
+/** The pattern only makes Nx call us. If it matched a learner's file, deleting that would affect every project. */
 export const createNodes: CreateNodes = [
   'nx.json',
   (_files, _options, { workspaceRoot: root }) => {
