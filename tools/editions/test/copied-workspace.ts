@@ -13,10 +13,11 @@ import {
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { OUR_FOLDERS } from '../../nx-plugin/src/learner/folders.ts';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 const NOT_COPIED = new Set(['node_modules', '.git', '.nx', '.lockstep', 'work', 'tmp', 'dist', 'coverage']);
+/** Any other folder at the top is the user's. */
+const OUR_FOLDERS = ['.ci', '.github', 'docs', 'examples', 'labs', 'libs', 'test-harness', 'tools'];
 
 type Place = (original: string, copy: string) => void;
 

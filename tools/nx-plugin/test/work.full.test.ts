@@ -165,10 +165,17 @@ test("the unit tests of a folder that may be a student's run only from inside it
 test("broken work outside the usual place affects none of our tasks, and our checks don't read it", async () => {
   commit();
   expect(await outcomeOf('begin raft mine/raft')).toBe('passed');
-  for (const name of ['raft.ts', 'vitest.config.mjs', 'tsconfig.json', 'package.json', 'notes.md'])
+  for (const name of [
+    'raft.ts',
+    'vitest.config.mjs',
+    'tsconfig.json',
+    'package.json',
+    '.oxfmtrc.json',
+    'notes.md',
+  ])
     writeFileSync(inCopy(`mine/raft/${name}`), "labTests('raft', { [broken](link)");
   expect(await affected('-t test lint typecheck format documents boundaries')).toEqual(['mine/raft']);
   expect((await nx('lab mine/raft')).output).toContain("can't read the lower layers");
   expect(await outcomeOf('run-many -t format documents -p lockstep --parallel 1')).toBe('passed');
-  expect((await workspace.run('oxlint', '--quiet')).status).toBe(0);
+  expect((await workspace.run('oxlint', '--disable-nested-config')).status).toBe(0);
 });
