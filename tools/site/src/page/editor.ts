@@ -13,7 +13,7 @@ import {
 import { Decoration, EditorView, keymap, type DecorationSet } from '@codemirror/view';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
-import { difference } from './editor-difference.ts';
+import { difference } from '../difference.ts';
 import { MARK_RUN, runMarks, type RunMarks } from './editor-run.ts';
 import { typeScript, type TypesHost } from './editor-types.ts';
 

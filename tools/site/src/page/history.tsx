@@ -132,7 +132,7 @@ function sayReason(reason: Reason): string {
     'saved-test': say('Kept from before you saved a test'),
     migrated: say('Kept because a tab with the earlier site replaced it'),
     'other-tab': say('Kept because another tab replaced it'),
-    deletion: say('Kept from before a deletion'),
+    deletion: say('Kept from before you deleted or replaced code'),
   }[reason];
 }
 

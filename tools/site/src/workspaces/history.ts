@@ -1,5 +1,6 @@
 /* History's rules: what it keeps for good, when typing starts a new version, and how it thins the drafts. */
 import { solutionOf, type Files } from '@lockstep/handouts/files';
+import { difference } from '../difference.ts';
 import { idOf, type Cause, type Change, type Edit, type Freeze, type Reason, type Stamp } from './changes.ts';
 
 const MINUTE_MS = 60_000;
@@ -8,8 +9,8 @@ const DAY_MS = 24 * HOUR_MS;
 
 /** Typing updates the same version for this long. */
 const DRAFT_MS = 2 * MINUTE_MS;
-/** Typing over "select all" deletes more characters than this. */
-const LARGE_DELETION = 500;
+/** An edit that removes more characters than a word has starts a new version. One that removes a lot keeps the old. */
+const REMOVED = { word: 20, lot: 500 };
 
 /** A version as History lists it. */
 export interface HistoryEntry {
@@ -56,11 +57,20 @@ export function isDraft({ keptFor, passed }: HistoryEntry): boolean {
   return keptFor === undefined && passed.length === 0;
 }
 
-/** Returns why to keep the files that an edit replaces, if there is a reason. */
-export function reasonToKeep(before: Files, after: Files, cause: Cause): Reason | undefined {
-  if (cause !== 'typing') return cause;
-  const size = (files: Files): number => Object.values(files).reduce((sum, text) => sum + text.length, 0);
-  return size(before) - size(after) > LARGE_DELETION ? 'deletion' : undefined;
+/** Returns how History keeps the files that an edit replaces: for good, as a draft, or not at all. */
+export function howToKeep(before: Files, after: Files, cause: Cause): Pick<Freeze, 'keptFor'> | undefined {
+  if (cause !== 'typing') return { keptFor: cause };
+  const removed = charactersRemoved(before, after);
+  if (removed > REMOVED.lot) return { keptFor: 'deletion' };
+  return removed > REMOVED.word ? {} : undefined;
+}
+
+/** Counts the text that is gone, however much takes its place. Lines that were only moved or indented aren't gone. */
+function charactersRemoved(before: Files, after: Files): number {
+  const old = Object.values(before).join('\n');
+  const { from = 0, to = 0, insert = '' } = difference(old, Object.values(after).join('\n')) ?? {};
+  const replaced = old.slice(from, to).split('\n');
+  return replaced.filter((line) => !insert.includes(line.trim())).join('\n').length;
 }
 
 /** True if an edit only goes on typing in this version, and so takes its place. */

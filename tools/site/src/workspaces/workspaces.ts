@@ -9,7 +9,7 @@ import { fingerprint, isSame, type Files } from '@lockstep/handouts/files';
 import type { StoredRun } from '@lockstep/handouts/progress';
 import { WHOLE, type Action, type Cause, type Change, type Edit } from './changes.ts';
 import { openDatabase, readFiles, readPieces, type Database, type Head, type Piece } from './database.ts';
-import { historyOf, reasonToKeep, type HistoryEntry } from './history.ts';
+import { historyOf, howToKeep, type HistoryEntry } from './history.ts';
 import { Journal, type WebStorage } from './journal.ts';
 import { Mirror } from './mirror.ts';
 import { piecesOf, write } from './write.ts';
@@ -96,9 +96,9 @@ export class Workspaces {
       if (head === undefined) return [edit];
       if (isSame(head.files, files)) return [];
       this.#lastAt = Math.max(this.#lastAt, head.at);
-      const keptFor = reasonToKeep(head.files, files, cause);
-      if (keptFor === undefined) return [edit];
-      return [{ kind: 'freeze', workspace, files: head.files, code: head.code, passed: [], keptFor }, edit];
+      const keeping = howToKeep(head.files, files, cause);
+      if (keeping === undefined) return [edit];
+      return [{ kind: 'freeze', workspace, files: head.files, code: head.code, passed: [], ...keeping }, edit];
     });
     this.#add(actions);
   }

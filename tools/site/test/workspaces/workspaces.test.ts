@@ -63,6 +63,28 @@ test('deleting a lot at once keeps the previous text', async () => {
   expect(await historyIn(workspaces)).toEqual(['yz', `${long} deletion`]);
 });
 
+test('a paste of the same size keeps the text that it replaces, for good', async () => {
+  const { workspaces } = await new Profile().open();
+  const [mine, pasted] = ['x'.repeat(600), 'y'.repeat(600)];
+  await type(workspaces, mine, pasted);
+  expect(await historyIn(workspaces)).toEqual([pasted, `${mine} deletion`]);
+});
+
+test('pasting an older copy keeps the one line that it lacks, as a draft', async () => {
+  const { workspaces } = await new Profile().open();
+  const [copy, mine] = ['start\nend', 'start\nif (term < this.term) return;\nend'];
+  await type(workspaces, copy, mine, copy);
+  expect(await historyIn(workspaces)).toEqual([copy, mine]);
+});
+
+test('indenting many lines, or renaming their file, starts no new version', async () => {
+  const { workspaces } = await new Profile().open();
+  const lines = Array.from({ length: 100 }, (_, i) => `const line${i} = ${i};`);
+  await type(workspaces, lines.join('\n'), lines.join('\n  '));
+  workspaces.save('raft', { 'log.ts': lines.join('\n  ') }, 'typing');
+  expect(await workspaces.history('raft')).toHaveLength(1);
+});
+
 test('old drafts thin out to one an hour and then one a day, and all else stays', async () => {
   const profile = new Profile();
   const { workspaces } = await profile.open();

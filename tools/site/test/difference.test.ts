@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { difference } from '../src/page/editor-difference.ts';
+import { difference } from '../src/difference.ts';
 
 test('the difference turns one text into the other, and deletes nothing for an insertion', async () => {
   const anyText = fc.string({ unit: fc.constantFrom('a', 'b', '\n'), maxLength: 5 });
