@@ -28,6 +28,23 @@ test('edits survive a closed tab and reach a second tab, and the passing version
   expect(await third.run('A')).toContain('11 passed, 0 failed');
 });
 
+test("an open tab saves another lab's code again when the browser clears the site's data", async ({
+  open,
+  site,
+}) => {
+  const tab = await open('#/lab/raft');
+  await replaceCode(tab, '// three weeks');
+  await tab.until(`lockstepWorkspaces.head('raft')?.files['raft.ts'] === '// three weeks'`);
+  await tab.read(`location.hash = '#/course', lockstepWorkspaces.sync()`);
+  site.server.prependListener('request', ({ url = '' }, response) => {
+    if (url.endsWith('?clear')) response.setHeader('clear-site-data', '"storage"');
+  });
+  await tab.read(`fetch('index.html?clear').then(() => undefined)`);
+  await tab.until(`lockstepWorkspaces.history('raft').then(([newest]) => newest?.cause === 'recovered')`);
+  await tab.page.close();
+  await (await open('#/lab/raft')).text('.cm-content', '// three weeks');
+});
+
 test('a full Web Storage keeps nothing from being saved', async ({ open }) => {
   const tab = await open('#/lab/raft');
   await tab.page.evaluate(

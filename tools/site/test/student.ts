@@ -112,7 +112,7 @@ export async function chord({ page }: Tab, held: 'Control' | 'Meta' | 'Alt', key
 }
 
 /** Inserts a text in one piece. In Firefox, Puppeteer can only do that for one character, with this same call. */
-async function insert({ page }: Tab, text: string): Promise<void> {
+export async function insert({ page }: Tab, text: string): Promise<void> {
   if (/firefox/i.test(await page.browser().version()))
     await page.evaluate(`document.execCommand('insertText', false, ${JSON.stringify(text)})`);
   else await page.keyboard.sendCharacter(text);

@@ -121,6 +121,7 @@ function sayCause(cause: Cause): string {
     'saved-test': say('With a test from the playground'),
     deletion: say('Without a file that you deleted'),
     migrated: say('From an earlier version of this site'),
+    recovered: say("Saved again after the browser deleted the site's data"),
   }[cause];
 }
 
@@ -131,6 +132,7 @@ function sayReason(reason: Reason): string {
     opened: say('Kept from before you opened a file'),
     'saved-test': say('Kept from before you saved a test'),
     migrated: say('Kept because a tab with the earlier site replaced it'),
+    recovered: say('Kept because another tab replaced it'),
     'other-tab': say('Kept because another tab replaced it'),
     deletion: say('Kept from before you deleted or replaced code'),
   }[reason];

@@ -3,7 +3,15 @@ import type { Files } from '@lockstep/handouts/files';
 import type { StoredRun } from '@lockstep/handouts/progress';
 
 /** What put a version's files into the editor. */
-export type Cause = 'typing' | 'ours' | 'restore' | 'opened' | 'saved-test' | 'deletion' | 'migrated';
+export type Cause =
+  | 'typing'
+  | 'ours'
+  | 'restore'
+  | 'opened'
+  | 'saved-test'
+  | 'deletion'
+  | 'migrated'
+  | 'recovered';
 
 /** Why History keeps a version for good: the cause that replaced it, or a tab that hadn't seen it. */
 export type Reason = Exclude<Cause, 'typing'> | 'other-tab';
@@ -50,6 +58,8 @@ export interface AddRuns {
   readonly kind: 'runs';
   readonly workspace: string;
   readonly runs: readonly StoredRun[];
+  /** The runs' ids, if they were stored before. */
+  readonly ids?: readonly string[];
 }
 
 /** Sets one field of a note. */
@@ -83,8 +93,9 @@ export function idOf({ writer, sequence }: Stamp): string {
 
 /** Gives each of a change's runs its id. */
 export function recordsOf(change: AddRuns & Stamp): RunRecord[] {
-  const { workspace, runs } = change;
-  return runs.map((run, i) => ({ id: `${idOf(change)}/${String(i).padStart(4, '0')}`, workspace, run }));
+  const { workspace, runs, ids } = change;
+  const idAt = (i: number): string => ids?.[i] ?? `${idOf(change)}/${String(i).padStart(4, '0')}`;
+  return runs.map((run, i) => ({ id: idAt(i), workspace, run }));
 }
 
 /** Lists each of these runs once, oldest first. */

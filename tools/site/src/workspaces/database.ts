@@ -37,7 +37,7 @@ export interface Schema extends DBSchema {
   /** The runs that matter for each workspace's progress. They spare a page the reading of all runs. */
   summaries: { key: string; value: readonly RunRecord[] };
   notes: { key: [name: string, field: string]; value: Field };
-  /** The sequence number of the last change that was applied, for each writer. */
+  /** The sequence number of the last change that was applied, for each writer. It also has the {@link identityOf}. */
   writers: { key: string; value: number };
 }
 
@@ -47,10 +47,13 @@ export type Database = IDBPDatabase<Schema>;
 /** The names of all object stores. */
 export const STORES = ['heads', 'versions', 'files', 'runs', 'summaries', 'notes', 'writers'] as const;
 
+/** A key in `writers` that no writer has. */
+const IDENTITY = '';
+
 /** Opens a database, and creates it on the first visit. */
 export function openDatabase(name: string, onClosed: () => void): Promise<Database> {
   return openDB<Schema>(name, 1, {
-    upgrade(database) {
+    upgrade(database, _old, _new, transaction) {
       for (const store of ['heads', 'files', 'summaries', 'writers'] as const)
         database.createObjectStore(store);
       const versions = database.createObjectStore('versions', { keyPath: 'id' });
@@ -59,6 +62,11 @@ export function openDatabase(name: string, onClosed: () => void): Promise<Databa
       versions.createIndex('drafts', 'draftOf');
       database.createObjectStore('runs', { keyPath: 'id' }).createIndex('code', ['workspace', 'run.code']);
       database.createObjectStore('notes', { keyPath: ['name', 'field'] });
+      // If this fails, so does the opening.
+      transaction
+        .objectStore('writers')
+        .add(Math.random(), IDENTITY)
+        .catch(() => undefined);
     },
     // An open tab must not keep a later site from upgrading the database.
     blocking(_current, _wanted, event) {
@@ -67,6 +75,11 @@ export function openDatabase(name: string, onClosed: () => void): Promise<Databa
     },
     terminated: onClosed,
   });
+}
+
+/** Returns a number that tells a database from an earlier one with the same name. */
+export async function identityOf(database: Database): Promise<number> {
+  return (await database.get('writers', IDENTITY)) ?? 0;
 }
 
 /** Returns the keys in a `code` index that differ from this code at most in the student's own tests. */

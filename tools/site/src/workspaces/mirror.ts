@@ -19,6 +19,12 @@ export class Mirror {
     for (const one of fields) this.#notes.getOrInsert(one.name, new Map()).set(one.field, one);
   }
 
+  /** Returns all that it has taken over. */
+  contents(): Reading {
+    const fields = [...this.#notes.values()].flatMap((note) => [...note.values()]);
+    return { heads: this.#heads, summaries: this.#summaries, fields };
+  }
+
   /** Returns a workspace's current code. */
   head(workspace: string, waiting: readonly Change[]): Head | undefined {
     let head: Head | undefined = this.#heads.get(workspace);

@@ -4,14 +4,25 @@
  * 1. It joins the waiting changes and the journal. The page sees it at once, and it survives a closing tab.
  * 2. A transaction applies it to the database. If that fails, the change goes on waiting, and the page says so.
  * 3. All tabs read the pieces that it has changed into their mirrors.
+ *
+ * If the browser deletes the database, all that the mirror has becomes waiting changes again.
  */
 import { fingerprint, isSame, type Files } from '@lockstep/handouts/files';
 import type { StoredRun } from '@lockstep/handouts/progress';
 import { WHOLE, type Action, type Cause, type Change, type Edit } from './changes.ts';
-import { openDatabase, readFiles, readPieces, type Database, type Head, type Piece } from './database.ts';
+import {
+  identityOf,
+  openDatabase,
+  readFiles,
+  readPieces,
+  type Database,
+  type Head,
+  type Piece,
+} from './database.ts';
 import { historyOf, howToKeep, type HistoryEntry } from './history.ts';
 import { Journal, type WebStorage } from './journal.ts';
 import { Mirror } from './mirror.ts';
+import { changesToRecover } from './recovery.ts';
 import { piecesOf, write } from './write.ts';
 
 /** The methods of a `BroadcastChannel` that we use. */
@@ -46,7 +57,11 @@ export class Workspaces {
   readonly #journal: Journal;
   readonly #mirror = new Mirror();
   readonly #listeners = new Set<() => void>();
+  /** The writers whose waiting changes go into this tab's journal. The others' have a source that keeps them. */
+  readonly #journaled: Set<string>;
   #database: Promise<Database> | undefined;
+  /** The identity of the database that this tab opened last. */
+  #identity: number | undefined;
   #waiting: readonly Change[];
   /** The waiting changes that a transaction is applying. */
   #writing: readonly Change[] = [];
@@ -62,6 +77,7 @@ export class Workspaces {
     const { name, storages, channel, writer } = surroundings;
     this.#surroundings = surroundings;
     this.#journal = new Journal(storages, name, writer);
+    this.#journaled = new Set([writer]);
     this.#waiting = this.#journal.found();
     this.#lastAt = this.#waiting.at(-1)?.at ?? 0;
     channel?.addEventListener('message', ({ data }) => {
@@ -98,7 +114,10 @@ export class Workspaces {
       this.#lastAt = Math.max(this.#lastAt, head.at);
       const keeping = howToKeep(head.files, files, cause);
       if (keeping === undefined) return [edit];
-      return [{ kind: 'freeze', workspace, files: head.files, code: head.code, passed: [], ...keeping }, edit];
+      return [
+        { kind: 'freeze', workspace, files: head.files, code: head.code, passed: [], ...keeping },
+        edit,
+      ];
     });
     this.#add(actions);
   }
@@ -238,6 +257,8 @@ export class Workspaces {
   }
 
   async #attempt(): Promise<void> {
+    // Opening the database may add waiting changes, which must be written first.
+    const identity = await this.#use(async () => this.#identity);
     const changes = (this.#writing = this.#waiting);
     const isWritten = await this.#write(changes);
     const pieces = this.#stale;
@@ -246,7 +267,7 @@ export class Workspaces {
     if (reading === undefined) this.#markStale(pieces);
     else this.#mirror.update(reading);
     // The changes stop waiting in the moment in which the mirror shows them, so the page never goes back.
-    this.#hasFailed = !isWritten || reading === undefined;
+    this.#hasFailed = !isWritten || reading === undefined || identity !== this.#identity;
     if (!this.#hasFailed) {
       this.#waiting = this.#waiting.filter((change) => !changes.includes(change));
       this.#journal.dropFound();
@@ -270,16 +291,35 @@ export class Workspaces {
   async #use<T>(use: (database: Database) => Promise<T>): Promise<T | undefined> {
     let database: Database | undefined;
     try {
-      database = await (this.#database ??= openDatabase(
-        this.#surroundings.name,
-        () => (this.#database = undefined),
-      ));
+      database = await (this.#database ??= this.#open());
       return await use(database);
     } catch {
       this.#database = undefined;
       database?.close();
       return undefined;
     }
+  }
+
+  async #open(): Promise<Database> {
+    const database = await openDatabase(this.#surroundings.name, () => {
+      this.#database = undefined;
+      // The student may close this tab without another change, so look at once whether the work is still there.
+      void this.sync();
+    });
+    const identity = await identityOf(database);
+    const isReplaced = this.#identity !== undefined && this.#identity !== identity;
+    this.#identity = identity;
+    if (isReplaced) this.#recover();
+    return database;
+  }
+
+  #recover(): void {
+    const writer = `${this.#surroundings.writer}/${this.#identity}`;
+    this.#waiting = [...changesToRecover(this.#mirror.contents(), writer), ...this.#waiting];
+    // Web Storage is usually deleted too, and with it the sources of other writers' changes.
+    for (const change of this.#waiting) this.#journaled.add(change.writer);
+    this.#record();
+    void this.refresh();
   }
 
   #markStale(pieces: readonly Piece[] | 'all'): void {
@@ -291,7 +331,7 @@ export class Workspaces {
   }
 
   #record(): void {
-    this.#journal.record(this.#waiting.filter(({ writer }) => writer === this.#surroundings.writer));
+    this.#journal.record(this.#waiting.filter(({ writer }) => this.#journaled.has(writer)));
   }
 
   #notify(): void {

@@ -3,8 +3,9 @@ import * as fc from 'fast-check';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { questionId } from '../../src/formats.ts';
+import { databaseAt } from '../../src/workspaces/workspaces.ts';
 import { workedStepsOf } from '../saved.ts';
-import { ended, testStep } from '../student.ts';
+import { ended, insert, testStep } from '../student.ts';
 import type { Tab } from '../tab.ts';
 import type { Visit } from '../visit.ts';
 import { ACTION, play, type Action, type Desk, type Seat } from './two-tabs.ts';
@@ -56,6 +57,12 @@ async function deskIn({ open, site, folder }: Visit): Promise<Desk> {
     starter,
     solved,
     setFull: (isFull) => inBoth(`sessionStorage.isFull = ${(state.isFull = isFull)}`),
+    clear: async () => {
+      await tabs[0].read(`new Promise((done) => {
+        localStorage.clear();
+        indexedDB.deleteDatabase(${JSON.stringify(databaseAt(site.url))}).onsuccess = () => done();
+      })`);
+    },
     wait: (ms) => inBoth(`sessionStorage.aheadMs = ${(state.aheadMs += ms)}`),
     settle: async () => {
       await inBoth('lockstepWorkspaces.sync()');
@@ -100,6 +107,12 @@ function seatAt(tab: Tab, folder: string, starter: object): Seat {
     erase: async (count) => {
       await toEnd();
       for (let i = 0; i < count; i++) await page.keyboard.press('Backspace');
+    },
+    paste: async (text) => {
+      await toEnd();
+      await tab.control('a');
+      await insert(tab, text);
+      await tab.until(`${files}['raft.ts'] === ${JSON.stringify(text)}`);
     },
     openFile: async (text) => {
       const path = join(mkdtempSync(join(folder, 'opened-')), 'raft.ts');

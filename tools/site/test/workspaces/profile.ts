@@ -1,5 +1,6 @@
 /* A browser profile on Node: its IndexedDB, its Web Storage, its clock, and tabs that can be closed at any moment. */
 import * as fake from 'fake-indexeddb';
+import { deleteDB } from 'idb';
 import { vi } from 'vitest';
 import type { Piece } from '../../src/workspaces/database.ts';
 import type { WebStorage } from '../../src/workspaces/journal.ts';
@@ -96,6 +97,12 @@ export class Profile {
   setFull(isFull: boolean): void {
     this.local.isFull = isFull;
     this.refusesWrite = () => isFull;
+  }
+
+  /** Deletes the site's data, as "Clear browsing data" does. The tabs stay open. */
+  async clear(): Promise<void> {
+    this.local.items.clear();
+    await deleteDB(databaseAt(ADDRESS));
   }
 
   /** Opens a tab, and waits until it has read the database. */

@@ -8,7 +8,7 @@ import { ACTION, play, type Desk, type Seat } from './two-tabs.ts';
 
 afterAll(closeProfile);
 
-const [STARTER, SOLVED] = ['// starter\n', '// solved\n'];
+const [STARTER, SOLVED] = ['// starter\n'.repeat(60), '// solved\n'.repeat(60)];
 const TEST = 'raft/A/election';
 const PLAN: Plan = {
   steps: [{ id: '1', part: 'A', tests: [TEST] }],
@@ -36,6 +36,7 @@ function seatAt(profile: Profile, first: FakeTab): Seat {
     typeAtOnce: type,
     answer: (line) => type(line, WORKSPACE.question),
     erase: async (count) => tab.workspaces.save('raft', filesWith(textIn('raft').slice(0, -count)), 'typing'),
+    paste: async (text) => tab.workspaces.save('raft', filesWith(text), 'typing'),
     openFile: async (text) => tab.workspaces.save('raft', filesWith(text), 'opened'),
     restore: async (index) => {
       const { code = '' } = (await tab.workspaces.history('raft'))[index] ?? {};
@@ -75,6 +76,7 @@ async function deskOnNode(hasJournalRoom: boolean): Promise<Desk> {
       profile.setFull(isFull);
       if (hasJournalRoom) profile.local.isFull = false;
     },
+    clear: () => profile.clear(),
     wait: async (ms) => void (profile.now += ms),
     settle: async () => {
       await profile.settle();

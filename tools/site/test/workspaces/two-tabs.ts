@@ -22,6 +22,8 @@ export interface Seat {
   erase(count: number): Promise<void>;
   /** Changes the code without waiting for anything, not even for the focus. */
   typeAtOnce(line: string): Promise<void>;
+  /** Selects all, and pastes this text. */
+  paste(text: string): Promise<void>;
   openFile(text: string): Promise<void>;
   /** Restores the entry of History that has this index. */
   restore(index: number): Promise<void>;
@@ -42,11 +44,13 @@ export interface Seat {
 /** Two tabs of one browser profile, on a lab with one step. */
 export interface Desk {
   readonly seats: readonly [Seat, Seat];
-  /** The step fails on this text, and on all that begin with it. */
+  /** A long text. The step fails on it, and on all that begin with it. */
   readonly starter: string;
   /** The step passes on all texts that begin with this one. */
   readonly solved: string;
   setFull(isFull: boolean): Promise<void>;
+  /** Deletes the site's data while both tabs are open. */
+  clear(): Promise<void>;
   /** Moves the clock. */
   wait(ms: number): Promise<void>;
   /** Lets both tabs try to save, and hear of each other. */
@@ -56,6 +60,8 @@ export interface Desk {
 const PLAIN = [
   'type',
   'erase',
+  'paste',
+  'clear',
   'test',
   'stop',
   'answer',
@@ -115,7 +121,9 @@ class Model {
   readonly #failed = new Set<number>();
   /** The texts that were tested, in order. */
   readonly #tested: string[] = [];
-  /** The texts that a restore or an opened file has replaced. */
+  /** How many of them were tested before History was last deleted. */
+  #forgotten = 0;
+  /** The texts that a restore, an opened file or a paste has replaced. */
   readonly #replaced = new Set<string>();
   /** The lines that were typed and not erased. */
   readonly #lines = { lab: new Set<string>(), question: new Set<string>() };
@@ -145,6 +153,14 @@ class Model {
         this.#change(tab, before.slice(0, -line.length));
         return seat.erase(line.length);
       }
+      case 'paste':
+        this.#replace(
+          tab,
+          ''.padEnd(before.length - 1, `//p${++this.#count}, pasted from elsewhere\n`) + '\n',
+        );
+        return seat.paste(this.#shown[tab]);
+      case 'clear':
+        return this.#clear();
       case 'open':
         this.#replace(
           tab,
@@ -192,11 +208,14 @@ class Model {
     this.#failed.clear();
     // The current code's own result decides, and otherwise the last one.
     const decisive = this.#tested.includes(texts[0]) ? texts[0] : this.#tested.at(-1);
+    // Deleted data takes the code of the earlier runs with it.
+    const known = this.#tested.slice(this.#forgotten);
     for (const seat of seats) {
       expect(await seat.saysSaved(), 'saving works').toBe(true);
       expect(await seat.hasTick(), 'the tick is true').toBe(this.#passes(decisive));
-      const behind = await seat.passingRuns();
-      if (this.#passes(decisive)) expect(behind, 'the tick has its run').toContain(decisive);
+      const behind = (await seat.passingRuns()).filter((text) => text !== undefined || this.#forgotten === 0);
+      if (known.some((text) => text === decisive && this.#passes(text)))
+        expect(behind, 'the tick has its run').toContain(decisive);
       expect(this.#tested.filter((text) => this.#passes(text))).toEqual(expect.arrayContaining(behind));
     }
   }
@@ -207,7 +226,7 @@ class Model {
     expect(await second.history('lab'), 'the tabs have one History').toEqual(lab);
     const textsOf = (versions: readonly Listed[]): string[] => versions.map(({ text }) => text);
     expect(new Set(textsOf(lab.filter(({ hasPassed }) => hasPassed))), 'what passed is kept').toEqual(
-      new Set(this.#tested.filter((text) => this.#passes(text))),
+      new Set(this.#tested.slice(this.#forgotten).filter((text) => this.#passes(text))),
     );
     expect(textsOf(lab.filter(({ isKept }) => isKept)), 'what was replaced is kept').toEqual(
       expect.arrayContaining([...this.#replaced]),
@@ -247,6 +266,21 @@ class Model {
     await Promise.all([this.#desk.seats[0].typeAtOnce(first), this.#desk.seats[1].typeAtOnce(second)]);
     // In a real browser, one tab may be quick enough to see the other's line.
     if (!this.#isFull) this.#unshared.set(2, before + first + second).set(3, before + second + first);
+  }
+
+  /** History is gone afterwards. The current code and the ticks must stay, also in the workspace that isn't open. */
+  async #clear(): Promise<void> {
+    await this.act({ tab: 0, kind: 'storage', isFull: false });
+    await this.#desk.settle();
+    await this.checkTabs();
+    for (const of of ['lab', 'question'] as const) {
+      const [current] = await this.#desk.seats[0].history(of);
+      for (const line of this.#lines[of])
+        if (current?.text.includes(line) !== true) this.#lines[of].delete(line);
+    }
+    this.#replaced.clear();
+    this.#forgotten = this.#tested.length;
+    await this.#desk.clear();
   }
 
   #replace(tab: 0 | 1, text: string): void {

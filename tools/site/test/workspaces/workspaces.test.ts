@@ -203,6 +203,61 @@ test('a failed save is reported until it works again, also after a reload, and t
   expect([textIn((await profile.open()).workspaces), workspaces.isSaved()]).toEqual(['unsaved', true]);
 });
 
+test("open tabs store every lab's code, runs and notes again, and only once, if the site's data is deleted", async () => {
+  const profile = new Profile();
+  const [{ workspaces: first }] = [await profile.open(), await profile.open()];
+  await type(first, 'three weeks');
+  first.addRuns('raft', code('three weeks'), [runOn('three weeks', 'pass')], ['1']);
+  first.save('kv', code('a day'), 'typing');
+  first.setNote('language', 'zh-CN');
+  await profile.settle();
+  await profile.clear();
+  await profile.settle();
+  const { workspaces } = await profile.open();
+  expect([await historyIn(workspaces), workspaces.head('kv')?.files]).toEqual([
+    ['three weeks'],
+    code('a day'),
+  ]);
+  expect([workspaces.runs('raft'), workspaces.note('language')]).toEqual([
+    [runOn('three weeks', 'pass')],
+    'zh-CN',
+  ]);
+});
+
+test("a tab stores its code again without waiting for the student's next change", async () => {
+  const profile = new Profile();
+  await type((await profile.open()).workspaces, 'mine');
+  await profile.clear();
+  const { workspaces } = await profile.open();
+  await expect.poll(() => textIn(workspaces)).toBe('mine');
+});
+
+test("a tab that can't store its deleted work again says so, and has it after a reload", async () => {
+  const profile = new Profile();
+  const tab = await profile.open();
+  await type(tab.workspaces, 'mine');
+  profile.setFull(true);
+  await profile.clear();
+  await profile.settle();
+  expect([tab.workspaces.isSaved(), tab.workspaces.hasWorkAtRisk()]).toEqual([false, true]);
+  expect(textIn((await tab.reload()).workspaces)).toBe('mine');
+});
+
+test('a change is written again if the data is deleted right after its transaction', async () => {
+  const profile = new Profile();
+  const { workspaces } = await profile.open();
+  const clearing = Promise.withResolvers<void>();
+  profile.refusesWrite = () => {
+    profile.refusesWrite = () => false;
+    clearing.resolve(profile.clear());
+    return false;
+  };
+  await type(workspaces, 'mine');
+  await clearing.promise;
+  await profile.settle();
+  expect(textIn((await profile.open()).workspaces)).toBe('mine');
+});
+
 test('the workspaces of an opened download are saved together or not at all', async () => {
   const profile = new Profile();
   const { workspaces } = await profile.open();
