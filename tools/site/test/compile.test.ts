@@ -41,6 +41,9 @@ test("the editor's copy of the API is no file of the submission, and an import i
 test.each([
   ['\nconst x = ;', 'raft.ts:2: Expression expected.'],
   ["\n\nimport fs from 'node:fs'; fs();", 'raft.ts:3: imports "node:fs"'],
+  ['type T = 1;\n\nconst a: T = 1;\nconst a = 2;', "raft.ts:4: Identifier 'a' has already been declared."],
+  ['async function f(a: 1) {\n  // why\n  let b;\n  let b;\n}', "raft.ts:4: Identifier 'b' has already been"],
+  ['interface A {}\nconst a = /(/;', 'raft.ts:2: Invalid regular expression'],
   ["import './missing.ts';", 'raft.ts:1: imports "./missing.ts"'],
   ["void import('./raft.ts');", 'raft.ts:1: uses import()'],
   ["require('x');", 'raft.ts:1: uses require()'],

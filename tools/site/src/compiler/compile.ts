@@ -2,6 +2,7 @@ import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import { hasOldDecorators, resolveImport, TIMERS, TIMERS_IN_TEST } from '@lockstep/runner/browser';
 import { instrumentLines, instrumentSteps, type LineAt } from '@lockstep/runner/instrument';
 import { LINES_PER_FILE, type SourceFile, type Statement } from '@lockstep/simulator/trace';
+import { parse, type Position } from 'acorn';
 import ts from 'typescript';
 import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
 import type { Code, Module } from '../formats.ts';
@@ -121,9 +122,29 @@ function compileModule(
     ...instrumentSteps(traced?.js ?? textOf(plain), 'module'),
     map: plain.sourceMapText ?? '',
   };
+  const lowered = lowerAsync(counted.js, link);
+  // TypeScript's parser accepts some code that no engine loads, such as a name that is declared twice.
+  const error = syntaxErrorIn(textOf(plain));
+  if (error !== undefined && syntaxErrorIn(lowered.js) !== undefined) {
+    const { line } = originalPositionFor(new TraceMap(counted.map), error.loc);
+    throw new CompileError(`${path}:${line ?? 1}: ${error.message.replace(/ \(\d+:\d+\)$/, '')}.`);
+  }
   // The first line is "use strict" and isn't in the source map. The worker can therefore add a function header to
   // that line without shifting any source position.
-  return { ...lowerAsync(counted.js, link), counted, imports };
+  return { ...lowered, counted, imports };
+}
+
+/** What acorn throws. */
+type ParseError = SyntaxError & { readonly loc: Position };
+
+function syntaxErrorIn(js: string): ParseError | undefined {
+  try {
+    parse(js, { ecmaVersion: 'latest', sourceType: 'module' });
+    return undefined;
+  } catch (error) {
+    if (error instanceof SyntaxError) return error as ParseError;
+    throw error;
+  }
 }
 
 type Refuse = (position: number, why: string) => never;
