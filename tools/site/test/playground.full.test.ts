@@ -155,6 +155,31 @@ test('a double click makes one move, and Undo after a rewind goes back', async (
   expect(await now(tab)).toBe(300);
 });
 
+test('a double click crashes a server or cuts a link once, on a slow machine and on a fast one', async ({
+  open,
+}) => {
+  const tab = await open('#/playground');
+  const controls = ['[aria-label=n2] button', '[aria-label="Crash n3"]', '[aria-label="Cut n4–n5"]'];
+  for (const selector of controls) {
+    await tab.page.waitForSelector(READY);
+    await tab.read(`(async (control) => {
+      const click = (detail) => control.dispatchEvent(new MouseEvent('click', { detail }));
+      click(1);
+      // The page renders in a microtask, before the run can include the move.
+      for (let i = 0; i < 100 && document.querySelector('${READY}'); i++) await undefined;
+      click(1);
+      while (!document.querySelector('${READY}')) await new Promise((done) => setTimeout(done));
+      click(2);
+    })(document.querySelector('${selector}'))`);
+  }
+  await seek(tab, 2_000);
+  for (const _ of controls) {
+    await tab.click('Undo');
+    await tab.page.waitForSelector(READY);
+  }
+  expect(await textsOf(tab.page, '.stage header button:disabled')).toContain('Undo');
+});
+
 test('a change of language keeps the moves and the time', async ({ open }) => {
   const tab = await open('#/playground/lost-write');
   await press(tab, 'n3: Crash', 'n1: Write');
@@ -194,6 +219,8 @@ test('nothing covers a challenge, and a slot shows its whole value, on any scree
       await tab.page.setViewport({ width, height });
       const isOnTop = 'it.contains(document.elementFromPoint(x + width / 2, bottom - 2))';
       expect(await failing('.challenges a', isOnTop), `${width} px`).toEqual([]);
+      const isNamed = `parseFloat(getComputedStyle(it).fontSize) > 0 && (innerWidth > 800 || it.offsetHeight >= 44)`;
+      expect(await failing('.challenges a', isNamed), `${width} px`).toEqual([]);
       expect(await failing('.slots span', 'it.scrollWidth <= it.clientWidth'), `${width} px`).toEqual([]);
       expect(await tab.read(`document.querySelector('.to-forward').innerText`)).toBe('Next event');
     }

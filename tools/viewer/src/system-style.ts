@@ -7,7 +7,7 @@ export const SYSTEM_STYLE = `
 .cluster .target { fill: transparent; stroke: transparent; } .wire .line, .timer, .arrow { pointer-events: none; }
 .cluster text { text-anchor: middle; fill: var(--ink); }
 .wire { color: var(--down); } .wire .line { stroke: currentColor; stroke-width: 1.5; }
-.wire > .target { stroke-width: 18; } .scissors { opacity: 0; pointer-events: none; }
+.cluster .wire > .target { stroke: none; } .scissors { opacity: 0; pointer-events: none; }
 .wire:is(.cut, :hover, :focus) .scissors { opacity: 1; pointer-events: auto; }
 .wire.cut { color: var(--bad); } .cut .line { stroke-dasharray: 3 6; }
 .scissors { fill: var(--page); stroke: currentColor; } .scissors path { fill: none; stroke: var(--soft); }

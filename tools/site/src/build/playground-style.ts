@@ -95,8 +95,10 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
   .challenges { flex-flow: row wrap; align-items: center; padding: .3rem .6rem; white-space: nowrap; }
 }
 @media (max-width: 800px) {
-  /* The heading below names the challenge, so the numbers are enough. */
-  .challenges a { gap: 0; padding: .3rem; font-size: 0; } .challenges select { flex: 1 1 6rem; min-width: 0; }
+  /* Several rows of names would push the picture off the screen. */
+  .challenges { flex-wrap: nowrap; overflow-x: auto; scroll-padding-inline: 2.5rem; }
+  .challenges > * { flex: none; min-height: 44px; } .challenges a { gap: .35rem; padding: 0 .45rem; }
+  .challenges select { width: 6.5rem; }
   .brief { padding: .6rem .7rem 0; font-size: 14px; } .brief h1 { font-size: 1.15rem; }
   .board { display: block; padding: .6rem .7rem; } .stage .cluster { flex: none; max-height: 48vh; }
   .stage > header > span { flex-basis: 100%; }

@@ -28,7 +28,7 @@ function joined(areas: readonly Area[], area: Area): Area[] {
 }
 
 function areaOf(element: Element): Area {
-  const shape = element.querySelector('.track') ?? element;
+  const shape = element.querySelector('.track, .knob') ?? element;
   const { left, top, right, bottom } = shape.getBoundingClientRect();
   if (!element.matches('.wire')) return { left, top, right, bottom };
   const [x, y] = [(left + right) / 2, (top + bottom) / 2];

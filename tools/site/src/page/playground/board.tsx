@@ -1,5 +1,12 @@
 import type { News, Row } from '@lockstep/simulator/picture';
-import { classOfFlight, Packet, Reel, Table, type Controls } from '@lockstep/viewer/page/system';
+import {
+  classOfFlight,
+  isSecondClick,
+  Packet,
+  Reel,
+  Table,
+  type Controls,
+} from '@lockstep/viewer/page/system';
 import { say } from '@lockstep/viewer/page/words';
 import type { ComponentChildren, VNode } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
@@ -107,12 +114,15 @@ function buttonsOf(
   node: string | undefined,
   isDown: boolean,
 ): VNode {
-  // A double click is one move. And until the run includes the last move, a button still offers that move's value.
-  const isRepeat = ({ detail }: MouseEvent): boolean => detail === 2 || isBusy;
+  // Until the run includes the last move, a button still offers that move's value.
+  const isRepeat = (click: MouseEvent): boolean => isSecondClick(click) || isBusy;
   return (
     <>
       {hasCrashes && node !== undefined && (
-        <button type="button" onClick={() => controlsFor(act).onToggleMachine?.(node, isDown)}>
+        <button
+          type="button"
+          onClick={(click) => isSecondClick(click) || controlsFor(act).onToggleMachine?.(node, isDown)}
+        >
           {isDown ? say('Restart') : say('Crash')}
         </button>
       )}

@@ -88,6 +88,8 @@ export function useGame({ id, subject, isPaused = false, startMs = 0, ...given }
     playback: { ...playback, nowMs, setPlaying },
     isWaiting,
     act: (action) => {
+      // Until the picture shows a crash or a cut, its controls still offer that same move.
+      if (isBusy && script.moves.at(-1)?.call.join() === action.call.join()) return;
       if (isWaiting) setPlaying(true);
       change(withMove(script.moves, opening.moves, action, nowMs), Math.floor(nowMs) + MOVE_MS);
     },

@@ -1,10 +1,19 @@
-import type { Film, Machine, Wire } from '@lockstep/simulator/picture';
+import type { Film, Machine, Point, Wire } from '@lockstep/simulator/picture';
 import type { VNode } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { say } from '../words.ts';
 import { Flights, type Flight } from './flights.tsx';
 import { piecesOf, type Still } from './reel.ts';
-import { ArrowShape, asButton, BoxShape, MachineShape, reachOf, TokenShape } from './shapes.tsx';
+import {
+  ArrowShape,
+  asButton,
+  BoxShape,
+  isSecondClick,
+  MachineShape,
+  reachOf,
+  TokenShape,
+} from './shapes.tsx';
+import { layoutOfWire, SCISSORS_RADIUS, type Obstacle, type Segment } from './wire-layout.ts';
 
 /** What a player can do in the picture. */
 export interface Controls {
@@ -74,17 +83,25 @@ function shapesOf(
   blamed: readonly (string | undefined)[],
   controls: Partial<Controls> | undefined,
 ): VNode {
+  const wires = piecesOf(still, 'wire').flatMap((wire) => {
+    const [from, to] = wire.ends.map((end) => machines.get(end));
+    return from && to ? [{ wire, segment: [pointOf(from), pointOf(to)] as const }] : [];
+  });
+  const obstacles = [...machines.values()].map((one) => ({ ...pointOf(one), radius: reachOf(one) }));
   return (
     <g>
       {piecesOf(still, 'box').map(BoxShape)}
       {piecesOf(still, 'arrow').map(ArrowShape)}
-      {piecesOf(still, 'wire').map((wire) => {
-        const [from, to] = wire.ends.map((end) => machines.get(end));
-        return (
-          from &&
-          to && <WireShape key={wire.id} wire={wire} from={from} to={to} onToggle={controls?.onToggleWire} />
-        );
-      })}
+      {wires.map(({ wire, segment }) => (
+        <WireShape
+          key={wire.id}
+          wire={wire}
+          segment={segment}
+          others={wires.flatMap((other) => (other.wire === wire ? [] : [other.segment]))}
+          obstacles={obstacles}
+          onToggle={controls?.onToggleWire}
+        />
+      ))}
       {[...machines.values()].map((machine) => (
         <MachineShape
           key={machine.id}
@@ -100,30 +117,39 @@ function shapesOf(
   );
 }
 
+function pointOf({ x, y }: Point): Point {
+  return { x, y };
+}
+
 interface WireProps {
   readonly wire: Wire;
-  readonly from: Machine<string>;
-  readonly to: Machine<string>;
+  readonly segment: Segment;
+  readonly others: readonly Segment[];
+  readonly obstacles: readonly Obstacle[];
   readonly onToggle: Controls['onToggleWire'] | undefined;
 }
 
 /** A link shows its scissors under the mouse and with the focus. A finger can't hover, so its first tap shows them. */
-function WireShape({ wire: { id, ends, isCut = false }, from, to, onToggle }: WireProps): VNode {
+function WireShape({ wire, segment, others, obstacles, onToggle }: WireProps): VNode {
+  const { id, ends, isCut = false } = wire;
+  const layout = useMemo(
+    () => layoutOfWire(segment, others, obstacles),
+    [JSON.stringify([segment, others, obstacles])],
+  );
   const label = isCut ? say('Reconnect {1}–{2}', ...ends) : say('Cut {1}–{2}', ...ends);
   const scissors = useRef<SVGGElement>(null);
-  const isBlindTap = useRef(false);
+  const press = useRef({ isTap: false, isBlind: false });
   const onPointerDown = ({ pointerType }: PointerEvent): void => {
-    isBlindTap.current =
-      pointerType === 'touch' &&
-      scissors.current !== null &&
-      getComputedStyle(scissors.current).opacity === '0';
+    const isHidden = scissors.current !== null && getComputedStyle(scissors.current).opacity === '0';
+    press.current = { isTap: pointerType === 'touch', isBlind: isHidden };
   };
-  const onClick = ({ currentTarget }: { currentTarget: SVGGElement }): void => {
-    if (isBlindTap.current) return currentTarget.focus();
-    currentTarget.blur();
-    onToggle?.(ends, isCut);
+  const onClick = (click: MouseEvent & { currentTarget: SVGGElement }): void => {
+    const { isTap, isBlind } = press.current;
+    if (isTap && isBlind) return click.currentTarget.focus();
+    click.currentTarget.blur();
+    if (isTap || !isSecondClick(click)) onToggle?.(ends, isCut);
   };
-  const line = `M${from.x} ${from.y}L${to.x} ${to.y}`;
+  const through = (points: readonly Point[]): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`;
   return (
     <g
       class={isCut ? 'wire cut' : 'wire'}
@@ -131,15 +157,11 @@ function WireShape({ wire: { id, ends, isCut = false }, from, to, onToggle }: Wi
       {...(onToggle && { ...asButton(label, () => onToggle(ends, isCut)), onPointerDown, onClick })}
     >
       {onToggle && <title>{label}</title>}
-      {onToggle && <path class="target" d={line} />}
-      <path class="line" d={line} />
+      {onToggle && <path class="target" d={through(layout.area)} />}
+      <path class="line" d={through(segment)} />
       {(isCut || onToggle) && (
-        <g
-          class="scissors"
-          ref={scissors}
-          transform={`translate(${(from.x + to.x) / 2} ${(from.y + to.y) / 2})`}
-        >
-          <circle class="target" r="15" />
+        <g class="scissors" ref={scissors} transform={`translate(${layout.scissors.x} ${layout.scissors.y})`}>
+          <circle class="target" r={SCISSORS_RADIUS} />
           <circle class="knob" r="11" />
           <path d="M5.5-4-2 2a2 2 0 1 0 .1.1M5.5 4-2-2a2 2 0 1 1 .1-.1" />
         </g>

@@ -4,4 +4,5 @@ export { classOfFlight, Packet, type Flight } from './flights.tsx';
 export { PrintedLines } from '../prints.tsx';
 export { Report } from '../report.tsx';
 export { Reel, type Still } from './reel.ts';
+export { isSecondClick } from './shapes.tsx';
 export { Table } from './table.tsx';

@@ -45,13 +45,19 @@ function widthOf(character: string): number {
   return '#@%→…'.includes(character) ? 1.45 : 1;
 }
 
+/** True for the second half of a double click, which must not make a second move. */
+export function isSecondClick({ detail }: MouseEvent): boolean {
+  return detail === 2;
+}
+
 /** Returns the attributes that make a shape work like a button. */
-export function asButton(label: string, onClick: (() => void) | undefined): object {
-  if (onClick === undefined) return {};
+export function asButton(label: string, onPress: (() => void) | undefined): object {
+  if (onPress === undefined) return {};
+  const onClick = (click: MouseEvent): void => void (isSecondClick(click) || onPress());
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
-    onClick();
+    onPress();
   };
   return { role: 'button', tabindex: 0, 'aria-label': label, onClick, onKeyDown };
 }
