@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { REPO_ROOT } from '../../../test-harness/runner/src/repo.ts';
+import { click } from '../../viewer/test/browser.ts';
 import { linkTo, type SharedRun } from '../src/shared-run.ts';
 import { lockstep } from './tab.ts';
 import { RAFTS, testWithFirefox } from './visit.ts';
@@ -32,6 +33,12 @@ test('a failure shows its timeline, and a "what if" run opens from a link and re
   expect(await reader.text('aside')).toContain('class Server implements Raft');
   expect(replayed.out).toContain(`${hash}, the same as in the browser`);
   expect(replayed.status).toBe(1);
+
+  await reader.page.bringToFront();
+  const shared = await reader.timeline();
+  await click(shared, 'Undo');
+  await shared.waitForSelector('.what-if li', { hidden: true });
+  expect(await reader.shownHash()).toBe(original);
 });
 
 test('a run of an own test is the same in a browser and in a terminal', async ({ open, site, folder }) => {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { click, startBrowser, textOf, whyNot } from '../../viewer/test/browser.ts';
+import { click, startBrowser, textOf, textsOf, whyNot } from '../../viewer/test/browser.ts';
 
 const IMPLEMENTATION = join(REPO_ROOT, 'examples/submissions/raft/figure-8');
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-what-if-'));
@@ -47,7 +47,7 @@ afterAll(async () => {
 
 // oxlint-disable-next-line no-restricted-properties -- the browser is optional; the title says when it is missing
 describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
-  test('a passing run fails after one choice is changed, and can be saved as a failure', async () => {
+  test('a passing run fails after one choice is changed, can be saved, and takes more changes after a reload', async () => {
     server = lockstep('view', 'raft/C/figure-8', '--impl', IMPLEMENTATION, '--serve');
     const address = await outputOf(server, /http:\S+(?=\n)/);
     const page = await (browser as Browser).newPage();
@@ -63,5 +63,19 @@ describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
     const saved = await textOf(page, '.what-if [role=status]', 'Saved as');
     const [, file = ''] = /Saved as (\S+)\. /.exec(saved) ?? [];
     expect(await outputOf(lockstep('replay', file))).toContain('the same as when it was recorded');
+
+    const divergence = async (changes: number): Promise<number> => {
+      await page.waitForSelector(`.what-if li:nth-child(${changes})`);
+      const status = await textOf(page, '.what-if [role=status]', 'The runs diverge at');
+      return Number(/[\d.]+/.exec(status)?.[0]);
+    };
+    await page.reload();
+    const first = await divergence(1);
+    expect(await textOf(page, '.why')).toContain('the test fails here');
+    for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowRight');
+    const timers = (await textsOf(page, '.options button')).filter((text) => text.startsWith('Fire'));
+    expect(timers).toContainEqual(expect.stringMatching(/\d ms timer now \(set at [\d.]+ ms by \S+\.ts:\d+/));
+    await click(page, 'timer now');
+    expect(await divergence(2), 'the second change is compared with the first').toBeGreaterThan(first);
   });
 });

@@ -23,7 +23,12 @@ export interface SavedAnswer {
  * Repeats a page's run with different choices. The command line uses a server for this, and the site uses a worker.
  */
 export interface Rerunner {
+  /** Repeats the run with these overrides in place of {@link given}. */
   run(overrides: Overrides): Promise<WhatIfAnswer>;
+  /** The overrides of the page's first run that the user may undo. */
+  readonly given?: Overrides | undefined;
+  /** Keeps the user's changes across a reload. */
+  readonly memory?: { read(): Overrides | undefined; write(overrides: Overrides): void };
   /** Absent if the page can't write files. */
   readonly save?: (overrides: Overrides) => Promise<SavedAnswer>;
 }

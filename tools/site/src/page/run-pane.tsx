@@ -49,7 +49,7 @@ export function RunPane({
     closing.current.signal.addEventListener('abort', () => runner.close());
     const asked = await firstFailing(runner, wanted.runs);
     const record = async (changes: AskedRun['overrides']): Promise<Outcome & { view: RunView }> => {
-      const changed = { ...asked, overrides: { ...asked.overrides, ...changes } };
+      const changed = { ...asked, overrides: changes ?? { ...asked.overrides } };
       const { view, ...outcome } = await runner.recordWithLines(changed);
       if (view === undefined) throw new Error(say('The run left no recording.'));
       if (outcome.isFatal !== true || changes === undefined)

@@ -54,7 +54,7 @@ addEventListener('connect', (event) => {
       viewer = mount(
         document.body,
         pack({ ...view, links: [] }),
-        canRerun ? { run } : undefined,
+        canRerun ? { run, given: view.overrides } : undefined,
         hasEditor ? editor : undefined,
       );
     },

@@ -25,7 +25,7 @@ export interface Viewer {
 }
 
 interface Props {
-  /** The run without any "what if" changes. */
+  /** The run with which the page opens. */
   readonly original: Run;
   /** If this is absent, the page has no "what if" panel. */
   readonly rerunner?: Rerunner | undefined;
@@ -97,9 +97,7 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
       <main class="panels">
         <div class="column">
           {path.length > 0 && <Why run={run} path={path} cursor={cursor} onPick={goTo} />}
-          {rerunner !== undefined && (
-            <WhatIf rerunner={rerunner} original={original} run={run} cursor={cursor} onRun={show} />
-          )}
+          {rerunner !== undefined && <WhatIf rerunner={rerunner} run={run} cursor={cursor} onRun={show} />}
           <Moment run={run} cursor={cursor} onPick={goTo} />
           <About run={run} />
         </div>

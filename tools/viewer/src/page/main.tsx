@@ -31,7 +31,14 @@ function serverOf(token: string): Rerunner {
     if (!response.ok) throw new Error(await response.text());
     return (await response.json()) as T;
   };
-  return { run: (overrides) => ask('/run', overrides), save: (overrides) => ask('/save', overrides) };
+  return {
+    run: (overrides) => ask('/run', overrides),
+    save: (overrides) => ask('/save', overrides),
+    memory: {
+      read: () => (history.state as Overrides | null) ?? undefined,
+      write: (overrides) => history.replaceState(overrides, ''),
+    },
+  };
 }
 
 async function start(): Promise<void> {

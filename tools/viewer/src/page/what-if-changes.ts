@@ -4,6 +4,7 @@ import type { RunView } from '../run-view.ts';
 import type { Cursor } from './cursor.ts';
 import { formatTime } from './drawing.ts';
 import type { Run } from './run.ts';
+import { pendingTimers, placeOfTimer, type Timer } from './timers.ts';
 import { say } from './words.ts';
 
 /** One change to the run. */
@@ -49,25 +50,21 @@ export function changesAt(run: Run, cursor: Cursor, ms: number): Change[] {
             value: ms,
           },
         ];
-  const held = run.history.at(step.events.at(-1)?.sequence ?? 0, cursor.atUs);
-  const timers = [...held].flatMap(([node, values]) =>
-    [...values].flatMap(([name, due]) =>
-      name.startsWith('timers/') && Number(due) > cursor.atUs
-        ? [
-            {
-              text: say(
-                "Fire {1}'s timer now instead of in {2}",
-                node,
-                formatTime(Number(due) - cursor.atUs, 1_000),
-              ),
-              name: `timer:${node}:${name.slice('timers/'.length)}`,
-              value: at,
-            },
-          ]
-        : [],
-    ),
-  );
+  const timers = pendingTimers(run, step.events.at(-1)?.sequence ?? 0, cursor.atUs).map((timer) => ({
+    text: describeFiring(run, timer),
+    name: `timer:${timer.node}:${timer.number}`,
+    value: at,
+  }));
   return [...messages, ...crash, ...timers];
+}
+
+function describeFiring(run: Run, timer: Timer): string {
+  const { node, setAtUs, dueUs } = timer;
+  const [length, setAt] = [formatTime(dueUs - setAtUs, 10_000), formatTime(setAtUs, 1_000)];
+  const place = placeOfTimer(run, timer);
+  return place === undefined
+    ? say("Fire {1}'s {2} timer now (set at {3})", node, length, setAt)
+    : say("Fire {1}'s {2} timer now (set at {3} by {4})", node, length, setAt, place);
 }
 
 function messageChanges(event: TraceEvent, ms: number): Change[] {

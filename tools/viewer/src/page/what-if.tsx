@@ -1,6 +1,6 @@
 import { visibleText, type TraceEvent } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
-import { useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Overrides, Rerunner } from '../what-if.ts';
 import type { Cursor } from './cursor.ts';
 import { formatTime } from './drawing.ts';
@@ -13,11 +13,9 @@ const DURATION = { usual: 200, min: 1, max: 100_000 };
 
 interface Props {
   readonly rerunner: Rerunner;
-  /** The run with which the page opened. */
-  readonly original: Run;
   readonly run: Run;
   readonly cursor: Cursor;
-  /** Shows another run, starting where it diverges from the original. */
+  /** Shows another run, starting where it diverges from the one on the screen. */
   readonly onRun: (run: Run, partsAtUs: number | undefined) => void;
 }
 
@@ -74,7 +72,7 @@ export function WhatIf(props: Props): VNode {
   );
 }
 
-/** The changes that the user has made on this page, and the actions on them. */
+/** The changes of the run on the screen, and the actions on them. */
 interface Changes {
   readonly changes: Overrides;
   readonly status: string;
@@ -87,8 +85,10 @@ interface Changes {
 const MAX_STATUS = 400;
 
 /** A run takes time, so each action waits for the earlier ones, and then starts from their changes. */
-function useChanges({ rerunner, original, onRun }: Props): Changes {
-  const [changes, setChanges] = useState<Overrides>({});
+function useChanges({ rerunner, run, onRun }: Props): Changes {
+  const [changes, setChanges] = useState<Overrides>(rerunner.given ?? {});
+  // A waiting action may start before the page has rendered the run of the one before it.
+  const shown = useRef(run);
   const [status, setStatus] = useState('');
   const queue = useRef(Promise.resolve(changes));
   const enqueue = (action: (now: Overrides) => Promise<Overrides>): void => {
@@ -104,9 +104,11 @@ function useChanges({ rerunner, original, onRun }: Props): Changes {
     const next = openRun((await rerunner.run(wanted)).run);
     // If the rerun killed its process, there is no recording, so keep showing the previous run.
     if (next.steps.length === 0) throw new Error(next.view.failure?.report.summary);
-    const partsAt = partingOf(original, next);
+    const partsAt = partingOf(shown.current, next);
+    shown.current = next;
     setChanges(wanted);
-    setStatus(Object.keys(wanted).length === 0 ? '' : describeParting(partsAt).slice(0, MAX_STATUS));
+    rerunner.memory?.write(wanted);
+    setStatus(describeParting(partsAt).slice(0, MAX_STATUS));
     onRun(next, partsAt?.atUs);
     return wanted;
   };
@@ -115,6 +117,10 @@ function useChanges({ rerunner, original, onRun }: Props): Changes {
     if (saved !== undefined) setStatus(say('Saved as {1}. {2}', saved.file, saved.command));
     return now;
   };
+  useEffect(() => {
+    const remembered = rerunner.memory?.read() ?? {};
+    if (Object.keys(remembered).length > 0) enqueue(() => rerun(remembered));
+  }, []);
   return {
     changes,
     status,
