@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { downloadOf } from '@lockstep/handouts/download';
+import { workedStepsOf } from './saved.ts';
 import { downloaded, newFile, typeAtStart } from './student.ts';
 import type { Hosted } from './tab.ts';
 import { testIn } from './visit.ts';
@@ -40,6 +41,22 @@ test('a download opens with its lower layer and its tests, and History keeps wha
   await raft.click('History');
   await raft.click('Kept from before you opened a file');
   await raft.text('.preview', '// the Raft in this browser');
+});
+
+test('a download finds its ticks, also across a reload, and shows no failure of the next step', async ({
+  openLab,
+  folder,
+}) => {
+  const archive = join(folder, 'raft-submission.zip');
+  writeFileSync(archive, downloadOf([['raft', workedStepsOf('raft')[2]?.after ?? {}]]));
+  const tab = await openLab('#/lab/raft/start');
+  await tab.upload(archive);
+  await tab.page.reload();
+  await tab.text('.tick-search', 'Steps done: 3 of');
+  expect(await tab.page.$$('.segments .is-pass')).toHaveLength(3);
+  await tab.click('Continue at step 2');
+  await tab.text('.sheet h1', 'Step down');
+  await tab.text('.results', 'Not run yet.');
 });
 
 test("a download says so if it lacks the lower layer that it's graded on", async ({ site, openLab }) => {

@@ -45,6 +45,7 @@ testOfDownload(
       lockstep(folder, 'submit', 'raft', join(REPO_ROOT, RAFTS, 'async-loops')),
     ]);
     await tab.upload(submitted);
+    await tab.click('Cancel');
     expect(await tab.run('*')).toContain(' passed, 0 failed');
     const download = await tab.download('Download');
     expect(download.equals(readFileSync(submitted))).toBe(true);

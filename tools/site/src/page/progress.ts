@@ -108,6 +108,11 @@ export function saveLastPlace(lab: string, page: string, step: string | undefine
   WORKSPACES.setNote(`place/${lab}`, { page, step, at: Date.now() } satisfies LastPlace);
 }
 
+/** Names the note that a workspace has from the opening of a download until the search for its ticks has ended. */
+export function noteOfOpening(workspace: string): string {
+  return `opened/${workspace}`;
+}
+
 /** Rounds points for showing them. Never add up the results. */
 export function shownPoints(points: number): number {
   return Math.round(points * 100) / 100;

@@ -5,6 +5,7 @@ import { withOwnTests } from '@lockstep/handouts/files';
 import type { LabSummary } from '../formats.ts';
 import { download, loadFormats } from './assets.ts';
 import { postponeBackup } from './backup.tsx';
+import { noteOfOpening } from './progress.ts';
 import { WORKSPACES, type Work } from './work.ts';
 
 /** The ids of the lower labs that are handed in with this work. A stop or a question is never handed in. */
@@ -49,5 +50,7 @@ export async function openWork(
     ([id, opened]) => [id, withOwnTests(opened, WORKSPACES.head(id)?.files ?? {})] as const,
   );
   WORKSPACES.saveAll([[work.lab, own], ...lower], 'opened');
+  if (!areSingle)
+    for (const id of [work.lab, ...Object.keys(layers)]) WORKSPACES.setNote(noteOfOpening(id), Date.now());
   return below.filter(({ id }) => Object.hasOwn(layers, id));
 }

@@ -14,6 +14,7 @@ import { FileActions } from './file-actions.tsx';
 import { useMemory } from './memory.ts';
 import type { Opened } from './places.ts';
 import type { RunLines } from './run-lines.ts';
+import { TickSearch } from './tick-search.tsx';
 
 /** The editor with a tab for each file. It also shows the API, linked files and our solution, read-only. */
 export function CodePane({ opened, lines }: { readonly opened: Opened; readonly lines: RunLines }): VNode {
@@ -68,6 +69,7 @@ export function CodePane({ opened, lines }: { readonly opened: Opened; readonly 
       >
         <FileTabs path={path} isReadOnly={isReadOnly} />
       </WorkMenu>
+      <TickSearch />
       {value === undefined && <Waiting error={error} />}
       <div class="editor" ref={place} />
       {marks !== undefined && (

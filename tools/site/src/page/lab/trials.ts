@@ -52,6 +52,8 @@ export interface Trials {
   stop(): void;
   /** Returns the code as it is now, with the chosen layers. */
   subject(): Subject;
+  /** Returns the fingerprints of that code. */
+  tested(): Tested;
   /** Returns the code that a test's result is about. If History has dropped that draft, it's the current code. */
   subjectOf(test: string): Promise<Subject>;
   /** Returns a run of that code. */
@@ -126,6 +128,7 @@ export function useTrials(
     start,
     stop: () => (testing.stop(), checking.stop()),
     subject,
+    tested: testedNow,
     subjectOf,
     wanted: async (asked) => wantedOf(asked, await subjectOf(asked.test)),
   };
