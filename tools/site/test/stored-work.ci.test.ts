@@ -160,6 +160,6 @@ for (const [how, saved, lab, words] of [
     expect(await tab.text('.results .failure .opening')).toMatch(words);
   });
 
-// This seed draws nine kinds of actions in ten draws.
+// This seed draws nine kinds of actions in ten draws, among them a paste and a clearing of the site's data.
 test('two tabs agree, keep History and show true ticks after drawn actions', (visit) =>
-  playInBrowser(visit, 129, 10));
+  playInBrowser(visit, 1366, 10));

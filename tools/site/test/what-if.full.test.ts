@@ -74,8 +74,10 @@ describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
     expect(await textOf(page, '.why')).toContain('the test fails here');
     for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowRight');
     const timers = (await textsOf(page, '.options button')).filter((text) => text.startsWith('Fire'));
-    expect(timers).toContainEqual(expect.stringMatching(/\d ms timer now \(set at [\d.]+ ms by \S+\.ts:\d+/));
-    await click(page, 'timer now');
+    expect(timers).toContainEqual(
+      expect.stringMatching(/timer \d+ now \(\d+ ms, set at [\d.]+ ms by \S+\.ts:\d+/),
+    );
+    await click(page, 'Fire ');
     expect(await divergence(2), 'the second change is compared with the first').toBeGreaterThan(first);
   });
 });

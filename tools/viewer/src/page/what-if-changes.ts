@@ -23,10 +23,10 @@ export function changesIn({ overrides = {}, trace }: Pick<RunView, 'overrides' |
 }
 
 function describeChange(name: string, value: number, trace: readonly TraceEvent[]): string | undefined {
-  const [kind, subject = '', atUs] = name.split(':');
+  const [kind, subject = '', detail = ''] = name.split(':');
   if (kind === 'crash')
-    return say('Crash {1} at {2}, for {3} ms', subject, formatTime(Number(atUs), 10), value);
-  if (kind === 'timer') return say("Fire {1}'s timer at {2}", subject, formatTime(value, 10));
+    return say('Crash {1} at {2}, for {3} ms', subject, formatTime(Number(detail), 10), value);
+  if (kind === 'timer') return say("Fire {1}'s timer {2} at {3}", subject, detail, formatTime(value, 10));
   if (kind !== 'lose' && kind !== 'delay') return undefined;
   // A saved page may lack the message's events.
   const event = trace.find(({ message }) => message === subject);
@@ -59,12 +59,12 @@ export function changesAt(run: Run, cursor: Cursor, ms: number): Change[] {
 }
 
 function describeFiring(run: Run, timer: Timer): string {
-  const { node, setAtUs, dueUs } = timer;
+  const { node, number, setAtUs, dueUs } = timer;
   const [length, setAt] = [formatTime(dueUs - setAtUs, 10_000), formatTime(setAtUs, 1_000)];
   const place = placeOfTimer(run, timer);
   return place === undefined
-    ? say("Fire {1}'s {2} timer now (set at {3})", node, length, setAt)
-    : say("Fire {1}'s {2} timer now (set at {3} by {4})", node, length, setAt, place);
+    ? say("Fire {1}'s timer {2} now ({3}, set at {4})", node, number, length, setAt)
+    : say("Fire {1}'s timer {2} now ({3}, set at {4} by {5})", node, number, length, setAt, place);
 }
 
 function messageChanges(event: TraceEvent, ms: number): Change[] {
