@@ -47,7 +47,7 @@ afterAll(async () => {
 
 // oxlint-disable-next-line no-restricted-properties -- the browser is optional; the title says when it is missing
 describe.runIf(whyNot() === '')(`in a browser${whyNot()}`, () => {
-  test('a passing run fails after one choice is changed, can be saved, and takes more changes after a reload', async () => {
+  test('a change makes a passing run fail, can be saved, and outlasts a reload', async () => {
     server = lockstep('view', 'raft/C/figure-8', '--impl', IMPLEMENTATION, '--serve');
     const address = await outputOf(server, /http:\S+(?=\n)/);
     const page = await (browser as Browser).newPage();

@@ -203,7 +203,7 @@ test('a failed save is reported until it works again, also after a reload, and t
   expect([textIn((await profile.open()).workspaces), workspaces.isSaved()]).toEqual(['unsaved', true]);
 });
 
-test("open tabs store every lab's code, runs and notes again, and only once, if the site's data is deleted", async () => {
+test("open tabs store all code, runs and notes again, once, if the site's data is deleted", async () => {
   const profile = new Profile();
   const [{ workspaces: first }] = [await profile.open(), await profile.open()];
   await type(first, 'three weeks');

@@ -46,11 +46,7 @@ export function pendingTimers(run: Run, sequence: number, atUs: number): Timer[]
 
 /** Names the line that set a timer, and its caller, if the record leaves no doubt. */
 export function placeOfTimer(run: Run, timer: Timer): string | undefined {
-  const siblings = [
-    ...timersOf(run)
-      .values()
-      .filter(({ step }) => step === timer.step),
-  ];
+  const siblings = [...timersOf(run).values()].filter(({ step }) => step === timer.step);
   const actions = codeOf(run, timer.step).actions.filter(({ kind }) => kind === 'timer');
   // A step records a repeated action once, and none for a lower layer. Then its timers and actions don't pair up.
   const action = actions.length === siblings.length ? actions[siblings.indexOf(timer)] : undefined;
