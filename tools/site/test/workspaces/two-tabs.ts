@@ -208,13 +208,15 @@ class Model {
     this.#failed.clear();
     // The current code's own result decides, and otherwise the last one.
     const decisive = this.#tested.includes(texts[0]) ? texts[0] : this.#tested.at(-1);
-    // Deleted data takes the code of the earlier runs with it.
+    // Deleted data takes the code of the earlier runs with it, and those runs that decided nothing at the time.
     const known = this.#tested.slice(this.#forgotten);
+    const deciding = known.includes(texts[0]) ? [decisive] : [decisive, this.#tested.at(-1)];
+    const ticks = deciding.map((text) => this.#passes(text));
     for (const seat of seats) {
       expect(await seat.saysSaved(), 'saving works').toBe(true);
-      expect(await seat.hasTick(), 'the tick is true').toBe(this.#passes(decisive));
+      expect(ticks, 'the tick is true').toContain(await seat.hasTick());
       const behind = (await seat.passingRuns()).filter((text) => text !== undefined || this.#forgotten === 0);
-      if (known.some((text) => text === decisive && this.#passes(text)))
+      if (this.#passes(decisive) && known.includes(decisive ?? ''))
         expect(behind, 'the tick has its run').toContain(decisive);
       expect(this.#tested.filter((text) => this.#passes(text))).toEqual(expect.arrayContaining(behind));
     }
