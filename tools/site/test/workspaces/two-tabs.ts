@@ -215,7 +215,9 @@ class Model {
     for (const seat of seats) {
       expect(await seat.saysSaved(), 'saving works').toBe(true);
       expect(ticks, 'the tick is true').toContain(await seat.hasTick());
-      const behind = (await seat.passingRuns()).filter((text) => text !== undefined || this.#forgotten === 0);
+      const behind = (await seat.passingRuns()).filter(
+        (text) => typeof text === 'string' || this.#forgotten === 0,
+      );
       if (this.#passes(decisive) && known.includes(decisive ?? ''))
         expect(behind, 'the tick has its run').toContain(decisive);
       expect(this.#tested.filter((text) => this.#passes(text))).toEqual(expect.arrayContaining(behind));
