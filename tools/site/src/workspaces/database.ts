@@ -62,11 +62,9 @@ export function openDatabase(name: string, onClosed: () => void): Promise<Databa
       versions.createIndex('drafts', 'draftOf');
       database.createObjectStore('runs', { keyPath: 'id' }).createIndex('code', ['workspace', 'run.code']);
       database.createObjectStore('notes', { keyPath: ['name', 'field'] });
-      // If this fails, so does the opening.
-      transaction
-        .objectStore('writers')
-        .add(Math.random(), IDENTITY)
-        .catch(() => undefined);
+      const added = transaction.objectStore('writers').add(Math.random(), IDENTITY);
+      // If the disk is full, the opening reports that.
+      void Promise.allSettled([added, transaction.done]);
     },
     // An open tab must not keep a later site from upgrading the database.
     blocking(_current, _wanted, event) {
