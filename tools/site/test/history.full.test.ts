@@ -21,6 +21,8 @@ test('an entry says what it passed and why it is kept, and shows its difference'
     expect.stringContaining('Our code'),
     expect.stringContaining('Kept from before you continued from ours'),
     expect.stringContaining('passed step 0.1'),
+    // The last paste replaced some lines, so the code before it is a version too.
+    expect.stringContaining('Your edit'),
     expect.stringContaining('The starter'),
   ]);
   await tab.click('Kept from before');
