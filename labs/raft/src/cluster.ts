@@ -371,7 +371,7 @@ export class Cluster extends ServerCluster<Driver> {
     return expected >= this.connected.length ? this.connected : undefined;
   }
 
-  // Quiet periods. The absent servers are cut off, so the connected ones are those that take part.
+  // Quiet periods. The absent servers are cut off, so only the connected servers take part.
 
   protected override readonly needsMajority = true;
 

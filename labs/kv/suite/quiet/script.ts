@@ -31,8 +31,9 @@ export interface Round {
 export function drawRounds(draw: Draw, isAlone: boolean): Round[] {
   const events = Object.keys(isAlone ? ALONE : REPLICATED) as Round['event'][];
   const bursts = draw.sample(BURSTS, BURSTS.length);
+  const works = [...SINGLE, ...(isAlone ? LOCKS : [])];
   const rounds = events.flatMap((event, i): Round[] => [
-    ...[...SINGLE, ...(isAlone ? LOCKS : [])].map((work) => ({
+    ...works.map((work) => ({
       event,
       work,
       ms: draw.pick(LENGTHS_MS.single),

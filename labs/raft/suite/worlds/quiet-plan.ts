@@ -56,7 +56,7 @@ const CATCH_UP = {
   awayMs: [0, 0, 0, 1500],
   /** What the leader accepts just before the server returns. */
   pending: [0, 0, 0, 1],
-  /** How many other servers stay away. With two, the leader needs the one that returns. */
+  /** How many other servers stay away. With two, the leader needs the returning server. */
   absent: [0, 1, 2],
 } as const;
 
@@ -76,7 +76,7 @@ const NEWS = ['request', 'reply'] as const;
 export interface HeirRound {
   readonly kind: 'heir';
   readonly role: (typeof ROLES)[number];
-  /** How it most likely hears of the later term. */
+  /** The kind of message that is likely to bring it the later term. */
   readonly news: (typeof NEWS)[number];
   readonly delay: Taught['delays'][number];
 }

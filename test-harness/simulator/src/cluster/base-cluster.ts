@@ -129,7 +129,7 @@ export abstract class BaseCluster<Driver> {
     await this.quiet(options);
   }
 
-  /** Picks machines that the system can do without. It prefers those that are already down or cut off. */
+  /** Picks machines that the system can do without. Machines that are already down or cut off come first. */
   drawMinority(among: readonly NodeId[] = this.peers): NodeId[] {
     const most = Math.floor((among.length - 1) / 2);
     if (most < 1) return [];

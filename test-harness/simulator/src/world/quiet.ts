@@ -37,7 +37,7 @@ export function expectQuiet(script: ScriptWorld, cuts: Cuts): () => void {
   const { actions } = cuts;
   const reject = async (): Promise<void> =>
     rejectInOwnTest('the test caused a fault or sent a request during quiet(). Is an `await` missing?');
-  // Nobody may be waiting for the period, so the error gets a thread of its own, which ends the run.
+  // If the script doesn't await the period, a thrown error would be lost. An error in a new thread ends the run.
   return () => {
     if (cuts.actions > actions) void script.spawn(reject);
   };

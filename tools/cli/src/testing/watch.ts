@@ -50,7 +50,7 @@ export class Watch {
     this.#reports = new Set(reports.map((path) => resolve(path)));
   }
 
-  /** Aborts when the watch is told to end. */
+  /** Aborts when the watch ends. */
   get ending(): AbortSignal {
     return this.#end.signal;
   }

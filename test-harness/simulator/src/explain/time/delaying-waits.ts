@@ -82,7 +82,7 @@ function studentWaits(run: FailedRun<unknown>, layers: readonly string[]): Wait[
 
 /**
  * Matches the waits of a node that stayed away from a quiet period, and calls to such a node. But if a caller no longer
- * calls anybody else, those calls may be what holds it up.
+ * calls any other node, those calls may be what holds it up.
  */
 function concernsOnlyAbsentNodes(run: FailedRun<unknown>, { fromMs, toMs }: Period): (wait: Wait) => boolean {
   const absent = new Set(leadOf<QuietStall>(run, 'stall')?.without);
