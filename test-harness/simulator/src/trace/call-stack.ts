@@ -40,6 +40,7 @@ export interface Handling {
   readonly ran: Set<number>;
   /** The handler's own call. */
   frame?: Frame;
+  hasReplied?: true;
 }
 
 /** The most lines in one stack. */
@@ -130,6 +131,11 @@ export class Frame {
     if (caller !== undefined && name !== undefined && table.statements[caller.#statement]?.returns === name)
       caller.#delegate = this;
     this.#begin(statement);
+  }
+
+  /** True if the function works on a request whose caller is still waiting for the reply. */
+  get isAwaitedByCaller(): boolean {
+    return this.#handling !== undefined && this.#handling.hasReplied !== true;
   }
 
   /** A statement begins. */

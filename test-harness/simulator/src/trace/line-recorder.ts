@@ -204,7 +204,8 @@ export class LineRecorder {
       [...frames]
         .filter(([frame]) => !this.#isYield(frame))
         .map(([frame, atMs]): Wait => {
-          return { kind: 'await', node, atMs, event: 0, cause: 0, lines: this.#name(frame.asyncLines()) };
+          const lines = this.#name(frame.asyncLines());
+          return { kind: 'await', node, atMs, event: 0, cause: 0, lines, isHandler: frame.isAwaitedByCaller };
         }),
     );
   }
@@ -237,10 +238,9 @@ export class LineRecorder {
   }
 
   /** Call this before a reply is sent. Its step and the request's both get all of the handler's lines. */
-  handlerEnded(
-    { frame, ran, delivery, returnLines = frame?.returnLines() }: HandledRequest,
-    hasReturned: boolean,
-  ): void {
+  handlerEnded(request: HandledRequest, hasReturned: boolean): void {
+    const { frame, ran, delivery, returnLines = frame?.returnLines() } = request;
+    request.hasReplied = true;
     if (returnLines === undefined) return;
     this.#next = hasReturned ? { kind: 'reply', stack: [...new Set(returnLines)] } : undefined;
     for (const statement of ran) this.#slot?.step.ran.add(statement);

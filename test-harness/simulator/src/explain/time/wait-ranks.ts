@@ -1,13 +1,11 @@
 /*
  * Orders the waits of a stall by how likely they are to be its cause. In a deadlock, the goroutines that wait for the
- * lock come first, with the one that may hold it. The idle loop that waits for work comes last.
+ * lock come first, with the one that may hold it. A loop that waits for work is left out: correct code has it too.
  */
 import type { FailedRun } from '../../suite/explainer.ts';
-import type { Stall } from '../../suite/verdict.ts';
 import { firstOfEach } from '../../trace/groups.ts';
 import { isOnlyTimed, type Wait } from '../../trace/record.ts';
 import { outageOf } from '../calls.ts';
-import { factsOf, leadOf } from '../facts.ts';
 import { awaitedNodes, isSuspended, lengthOf, type Share } from './describe.ts';
 
 const MAX_ROWS = 4;
@@ -32,14 +30,12 @@ const RANK = {
   unreachable: 4,
   /** Blocked code that someone is waiting for. */
   suspect: 5,
-  /** Blocked code that may just be waiting for work. */
-  idle: 6,
   /** Another node's calls that a fault has stopped. */
-  routine: 7,
+  routine: 6,
 };
 
 /** Correct code has these waits too, so they would only distract from a known mistake. */
-const INNOCENT_RANKS = [RANK.unreachable, RANK.idle, RANK.routine];
+const INNOCENT_RANKS = [RANK.unreachable, RANK.routine];
 
 interface Ranked extends Share {
   readonly rank: number;
@@ -52,14 +48,12 @@ export function mostTelling(
   isExplained: boolean,
 ): Share[] {
   const locks = longestLockWaits(run, shares);
-  const ranked = shares.map((share) => ({ ...share, rank: rankOf(run, share, locks) }));
-  const hasSuspect = ranked.some(({ rank }) => rank === RANK.suspect);
-  const isDistraction = (share: Ranked): boolean => {
-    if (isExplained) return INNOCENT_RANKS.includes(share.rank);
-    return share.rank === RANK.idle && (hasSuspect || isOnMostServers(run, share));
-  };
+  const ranked = shares.flatMap((share) => {
+    const rank = rankOf(run, share, locks);
+    return rank === undefined || (isExplained && INNOCENT_RANKS.includes(rank)) ? [] : [{ ...share, rank }];
+  });
 
-  const sorted = ranked.filter((share) => !isDistraction(share)).sort(likeliestFirst);
+  const sorted = ranked.sort(likeliestFirst);
   const varied = sorted.filter((share, i) => fitsAfter(sorted.slice(0, i), share));
   return varied.filter(({ rank }, i) => i < (rank <= RANK.possibleHolder ? MAX_ROWS_OF_DEADLOCK : MAX_ROWS));
 }
@@ -71,7 +65,8 @@ function longestLockWaits(run: FailedRun<unknown>, shares: readonly Share[]): Wa
   return firstOfEach(locks, ({ node }) => node);
 }
 
-function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): number {
+/** Returns `undefined` for code that may just be waiting for work. */
+function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): number | undefined {
   const { waits } = share;
   const [first] = waits;
   const { call, on } = first;
@@ -89,7 +84,10 @@ function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): 
   const isStoppedByFault = call !== undefined && outageOf(run, call) !== undefined;
   if (isStoppedByFault) return isAwaited ? RANK.unreachable : RANK.routine;
   if (isOnlyTimed(first) || !isSuspended(first)) return isAwaited ? RANK.awaitedDelay : RANK.otherDelay;
-  return isAwaited || isMidWork || isInHandler(run, share) ? RANK.suspect : RANK.idle;
+  // A client has no work but the test's operations.
+  const hasCaller = ({ node, isHandler }: Wait): boolean =>
+    isHandler === true || (nodes.includes(node) && !run.servers.includes(node));
+  return isMidWork || waits.some(hasCaller) ? RANK.suspect : undefined;
 }
 
 /** We know holders only at the end of a run. But a holder's own wait covers a wait for its lock, and ends with it. */
@@ -99,26 +97,6 @@ function mayHoldLock({ waits }: Share, locks: readonly Wait[]): boolean {
   // Waiting on a condition variable releases its lock.
   const candidates = waits.filter(({ on }) => on !== 'condition');
   return locks.some((lock) => candidates.some((wait) => covers(wait, lock)));
-}
-
-/** True if a caller is waiting for one of these waits. */
-function isInHandler(run: FailedRun<unknown>, { waits }: Share): boolean {
-  const unanswered = factsOf(run, 'received').filter(({ call }) => call.reply === undefined);
-  return waits.some(({ node, atMs, isHandler }) => {
-    if (isHandler !== undefined) return isHandler;
-    // Only Go tells us. Elsewhere, a handler's wait begins when its request arrives.
-    return unanswered.some((request) => request.node === node && request.atMs === atMs);
-  });
-}
-
-/** If most servers of a group that still answers have the same wait, it's their idle loop. */
-function isOnMostServers(run: FailedRun<unknown>, { waits }: Share): boolean {
-  const groups = leadOf<Stall>(run, 'stall')?.groups ?? [];
-  const nodes = new Set(waits.map(({ node }) => node));
-  return groups.some((group) => {
-    const waiting = group.filter((node) => nodes.has(node));
-    return waiting.length > group.length / 2;
-  });
 }
 
 function likeliestFirst(a: Ranked, b: Ranked): number {
