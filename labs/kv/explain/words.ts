@@ -5,7 +5,7 @@ export const KV_EXPLAIN = sentences('kv-explain', {
   forgotten:
     "{operation} threw OutcomeUnknown, although only {count} other clerks had written since its clerk's last write.",
   'previous write':
-    '{operation} returned. Other clerks that wrote since then: {count}. Since its first write: {total}.',
+    "{operation} returned. After it, {count} other clerks wrote, and {total} did after this clerk's first write.",
   'who is remembered': 'The servers must remember the {maxClerks} clerks that wrote most recently.',
   acquired: 'acquire() returned on {node}',
   releasing: '{node} called release()',

@@ -16,7 +16,7 @@ export const RAFT_EXPLAIN = sentences('raft-explain', {
   'stepped down': '{node} stopped leading term {term}.',
   'no message': "{node} wasn't handling a message when it stepped down.",
   'new term': '{node} started a new term {time} after it had received its last request.',
-  'requests missed': "Later requests from {from} that hadn't arrived by then: {count}.",
+  'requests missed': "By then, {count} of {from}'s later requests hadn't arrived.",
   'no requests missed': '{from} sent it nothing else in that time.',
   'sent in turn': '{node} sent {method} to {to} only once its call to {other} had failed, after {time}.',
   'backed both': '{nodes, } gave both winners of the same term the same kind of reply.',

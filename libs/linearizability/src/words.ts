@@ -54,7 +54,7 @@ const ENGLISH = {
   ],
   'shortfall of a write': [
     'A write created version {version} of {key}, but {writes} had already returned by then. ',
-    'The write was {witness}. The write before it was {last}.',
+    'That write was {witness}. The previous write was {last}.',
   ],
   shortfall: [
     'An operation saw {key} at version {version}, but {writes} had returned before it started. ',

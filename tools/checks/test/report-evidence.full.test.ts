@@ -39,7 +39,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       'A/sent-is-durable',
       /^n1 stored v3 with the same dot[^]*sent v2 to a peer before/,
     ],
-    ['loop-awaited', 'A/alone', /^n\d hasn't finished starting[^]*await ever since \(dynamo\.ts:\d+/],
+    ['loop-awaited', 'A/alone', /^n\d hasn't finished starting[^]*never got past it \(dynamo\.ts:\d+/],
   ],
   mapreduce: [
     [
@@ -56,7 +56,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     ['no-heartbeats', 'A/job-count', /^n4 sent the coordinator nothing for a worker timeout/],
     ['restart-unnoticed', 'A/crash', /^The job is stuck after n3 began map 0, attempt 1[^]*n3 crashed/],
     ['gives-up-at-once', 'B/short-break', /^The task map 0 ran 2 times[^]*map.done went from 8 to 5/],
-    ['ignores-reports', 'B/workers-apart', /^n\d keeps calling n1[^]*nothing arrived/],
+    ['ignores-reports', 'B/workers-apart', /^n\d keeps calling n1[^]*never arrived/],
     [
       'merges-in-default-order',
       'C/partition-and-order',
@@ -66,7 +66,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     ['old-timer-runs', 'A/silent-worker', /^The coordinator handed out map 0 again[^]*latest message/],
     ['only-first-input', 'A/many-splits', /No worker read any part of in.1/],
     ['one-reduce-task', 'A/many-outputs', /c answered n1's requestTask with \{kind: "exit"/],
-    ['exits-when-idle', 'A/map-parallelism', /and got \{kind: "wait"\}/],
+    ['exits-when-idle', 'A/map-parallelism', /and got the reply \{kind: "wait"\}/],
   ],
   kv: [
     ['numbered-in-the-loop', 'A/lost-reply', /^c1's append #2 took effect twice\.[^]*changed \.sequence/],
@@ -108,7 +108,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     ['one-packet-received', 'A/busy-guest', /hasn't taken that packet/],
     ['old-timer-in-the-inbox', 'A/timer', /for 2 ms[^]*for 100 ms[^]*latest timer/],
     ['backup-sends', 'A/inputs', /Only the primary talks to clients/],
-    ['acknowledges-while-claiming', 'B/late-log', /and got \{next[^]*replays that before going live/],
+    ['acknowledges-while-claiming', 'B/late-log', /and got the reply \{next[^]*replays that before going live/],
     ['held-outputs-forgotten', 'C/held-outputs', /n1 won epoch 2[^]*never called network.send for number 1/],
     ['reads-not-reissued', 'C/reads-pending', /disk read 5[^]*n2 never called storage.execute for number 5/],
   ],

@@ -28,7 +28,7 @@ test.each([
   ['mapreduce', 'gives-up-on-coordinator', /n1 sent next .* to c, and got the error/],
   ['dynamo', 'told-once', /no message brought it to n2.*sent n2 no request after/],
   ['dynamo', 'earlier-removal-counted', /deleted "key\/k" while v3 was still on disk on n3/],
-  ['primary-backup', 'runs-on-past-a-gap', /n2 ran its guest past .* to n2, but nothing arrived/],
+  ['primary-backup', 'runs-on-past-a-gap', /n2 ran its guest past .* to n2, but the request never arrived/],
   ['primary-backup', 'impatient', /gave up on n2 after \S+ ms without a message/],
 ])('the report on %s with the bug %s states the deciding fact', async (lab, bug, fact) => {
   const file = join(LABS, lab, 'bugs', `${bug}.json`);

@@ -47,7 +47,7 @@ it.each([
   const { title, summary, text } = await reportOn(bug);
   expect(title).toBe('stuck on a lock');
   expect(summary).toContain(`at ${at(taken)} and never unlocked it, so it waits for itself at ${at(waits)}`);
-  expect(text).not.toContain('ever since');
+  expect(text).not.toContain('never resumed');
 });
 
 it('a Kill that waits for its own lock names the line that took it', async () => {

@@ -19,7 +19,7 @@ export const FIGURE_2 = sentences('figure-2', {
   'step/crashed': '{node} crashed.',
   'request/plain': '{method} of term {term}',
   'request/vote': 'RequestVote of term {term}, with a log that ends at {last}',
-  'request/empty': 'empty AppendEntries of term {term} at index {last}',
+  'request/empty': 'empty AppendEntries (term {term}, prevLogIndex {last})',
   'request/one': 'AppendEntries of term {term} for index {last}',
   'request/several': 'AppendEntries of term {term} for indexes {first} to {last}',
   'request/snapshot': 'InstallSnapshot of term {term} up to index {last}',
@@ -77,7 +77,7 @@ export const FIGURE_2 = sentences('figure-2', {
     'A request from the current leader restarts the election timer. The earlier timeout must no longer fire (§5.2).',
   'wrong/no election':
     '{node} started no election for {time}, although no current leader reached it and it granted no vote.',
-  rejections: 'Requests that {node} rejected in that time: {count}.',
+  rejections: 'In that time, {node} rejected {count} of the requests.',
   'rule/timer': [
     "Start an election whenever a whole timeout passes without the current leader's request or a granted vote ",
     '(Figure 2, followers).',

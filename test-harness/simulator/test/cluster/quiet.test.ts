@@ -71,7 +71,7 @@ describe('a quiet period', () => {
       message: 'After 20 s without faults or requests, n2 lacks the value. One of n1, n2 should have acted.',
     });
     const report = JSON.stringify(verdict.status === 'fail' && describeFailure({ verdict }));
-    expect(report).toMatch(/n1's last action: n1 sent take 7 to n2.*n2's last action: n2 started/);
+    expect(report).toMatch(/n1 sent take 7 to n2.*n1's last action.*n2 started. That was n2's last action/);
   });
 
   it.each<[string, (cluster: Cluster) => void]>([

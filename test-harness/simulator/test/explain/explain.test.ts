@@ -101,7 +101,7 @@ describe('a lost value', () => {
       'gone.',
       'n1 wrote <v7> to "k".',
       'n2 wrote <v7> to "k".',
-      'n2 dropped <v7> from its disk by overwriting "k" with {versions: ["<v8>"]}, for n3\'s store request.',
+      'n2 dropped <v7> from its disk by overwriting "k" with {versions: ["<v8>"]} while handling n3\'s store request.',
       'n1 dropped <v7> from its disk by deleting "k".',
       '<v7> is no longer on any disk.',
     ]);
@@ -160,11 +160,11 @@ describe('a timeout', () => {
     };
 
   it.each<readonly [string, (world: World) => unknown]>([
-    ['Faults at the end: n1, n2 down for T.', (world) => [world.crash('n1'), world.crash('n2')]],
-    ['Faults at the end: n3 paused for T.', (world) => world.pause('n3')],
-    ['Faults at the end: n2 cut off for T.', (world) => world.network.disconnect('n2')],
+    ['When the run ended, n1, n2 had been down for T.', (world) => [world.crash('n1'), world.crash('n2')]],
+    ['When the run ended, n3 had been paused for T.', (world) => world.pause('n3')],
+    ['When the run ended, n2 had been cut off for T.', (world) => world.network.disconnect('n2')],
     [
-      'Faults at the end: n3 down for T; n1 cut off from n2 for T.',
+      'When the run ended, n3 had been down for T; n1 had been cut off from n2 for T.',
       (world) => [world.crash('n3'), world.network.disconnect('n2')],
     ],
   ])('ends with "%s"', async (state, act) => {
@@ -188,7 +188,7 @@ describe('a timeout', () => {
 
   it('shows the calls that kept repeating', async () => {
     expect(await after((world) => on(world, 'n1', poll(100)))).toContain(
-      'n1 sent 10 ping calls to n2, and got undefined',
+      'n1 sent 10 ping calls to n2, and got the reply undefined',
     );
   });
 
@@ -209,7 +209,7 @@ describe('a timeout', () => {
       world.network.use(uniformDelay(150, 150));
       return on(world, 'n1', poll(timeoutMs));
     });
-    expect(said.includes('after the call had ended; the call timed out after T')).toBe(isBlamed);
+    expect(said.includes('arrived. The call timed out after T')).toBe(isBlamed);
   });
 
   it('names the long timer of a silent node, unless it was cancelled', async () => {

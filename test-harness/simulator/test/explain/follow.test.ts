@@ -86,7 +86,7 @@ describe("a file's history", () => {
       await stage.files.rename({ path: 'tmp', to: 'out' });
     };
     const append =
-      'n1 called files.append("tmp", 2 bytes) 3 times until T, for the next reply that arrived at T (a.ts:2).';
+      'n1 called files.append("tmp", 2 bytes) 3 times until T, after the next reply that arrived at T (a.ts:2).';
     expect(await rowsOf(act, (run) => historyOf(run, 'out'))).toEqual([
       "n1 got {task: 1} in n2's next reply.",
       "n1 got {task: 2} in n2's next reply.",
@@ -103,7 +103,7 @@ describe('a task that never finished', () => {
     await ask(0.01).catch(() => undefined);
   };
   const LOST = [
-    expect.stringMatching(/^n1 sent next to n2, but the call timed out|{task: 2} after the call/),
+    expect.stringMatching(/^n1 sent next to n2, but the call timed out|before the reply {task: 2} arrived/),
   ];
 
   it('leads to the last message that had it', async () => {
@@ -139,7 +139,7 @@ describe('a crash', () => {
       calls.enter(1).exit();
       throw new TypeError('oops');
     });
-    expect(rows).toEqual([expect.stringMatching(/^n1 was handling n2's reply [^(]*$/)]);
+    expect(rows).toEqual([expect.stringMatching(/^n1 got the reply {task: 1} from n2[^(]*$/)]);
   });
 
   it('leads to the line that made a list shorter', async () => {
@@ -154,7 +154,7 @@ describe('a crash', () => {
       }
       await crash(stage);
     });
-    expect(rows).toEqual(["n1's len(log) changed from 7 to 3, on n2's next reply (a.ts:1)."]);
+    expect(rows).toEqual(["n1's len(log) changed from 7 to 3 while handling n2's next reply (a.ts:1)."]);
   });
 });
 

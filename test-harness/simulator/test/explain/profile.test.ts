@@ -115,7 +115,7 @@ describe('the profile of too many calls', () => {
       world.bound('calls', world.counters().calls, { atMost: 5, of: 'calls' });
     });
     expect(remarkOf(report)).toBe(
-      'n1 called tell on n3 8 times in T, typically T apart, and 7 of those calls were repeats.',
+      'n1 made 8 tell calls to n3 in T, typically T apart, and 7 of those calls were repeats.',
     );
   });
 
@@ -125,7 +125,7 @@ describe('the profile of too many calls', () => {
     });
     expect(report.profile?.rows[0]?.note).toContain('4 got false; 4 got true');
     expect(remarkOf(report)).toBe(
-      'n1 called ask on n2 4 times in T, typically T apart, right after a reply.',
+      'n1 made 4 ask calls to n2 in T, typically T apart, right after a reply.',
     );
   });
 });
@@ -158,7 +158,7 @@ describe('the profile of too many bytes', () => {
   it.each([
     [
       [1, 1, 900, 1],
-      /^A single tell call from n1 to n2 carried \d+ bytes, mostly in .backlog \(length 900\)/,
+      /^A single tell call from n1 to n2 carried \d+ bytes, mostly in .backlog, a list of length 900/,
     ],
     [
       [10, 20, 30, 40, 50, 60, 70, 80, 90],
@@ -226,7 +226,7 @@ describe('the profile of a disk', () => {
     });
     expect(cellsOf(report)).toEqual(['state 1 1827 203%', 'log/# 2 18 2%']);
     expect(remarkOf(report)).toBe(
-      'On the disk of n2, "state" has 1827 bytes, mostly in .results (length 300).',
+      `On n2's disk, "state" takes up 1827 bytes, mostly in .results, a list of length 300.`,
     );
   });
 
@@ -249,7 +249,7 @@ describe('the profile of a disk', () => {
       await write(world, 'n1', { state: { values, results: Array(90).fill('done') } });
       world.bound('growth', world.diskBytes('n1') - before, { atMost: 5, of: 'disk' });
     });
-    expect(remarkOf(report)).toMatch(/"state" grew from \d+ to \d+ bytes, mostly in .results \(length 90\)/);
+    expect(remarkOf(report)).toMatch(/"state" grew from \d+ to \d+ bytes, mostly in .results, a list of length 90/);
   });
 });
 

@@ -11,18 +11,28 @@ import { toyImplementation, toyRun, type ToyNode } from '../world/toy.ts';
 interface Peer {
   ping(text: string): void;
   nap(ms: number): void;
+  work(at: number): void;
 }
 
 interface Scene {
   /** Runs on n1. If it ends, the test calls it too slow. Otherwise the test times out after 5 s. */
   readonly act: (host: Host, context: BootContext, calls: CallStack) => Promise<unknown>;
+  /** The handler of `work`. */
+  readonly work?: (calls: CallStack, at: number) => unknown;
   readonly fault?: (world: ScriptWorld<ToyNode>) => void;
   /** How long the test waits before it starts its timeout. */
   readonly leadMs?: number;
   readonly slow?: { readonly measured: number; readonly limit?: number };
 }
 
-function run({ act, fault, leadMs, slow = { measured: 0 } }: Scene, isRecorded = true): Promise<RunResult> {
+const PATIENT = { timeoutMs: 60_000 };
+
+/** n1 waits for this handler on n2. */
+function handling(work: NonNullable<Scene['work']>): Scene {
+  return { act: (host) => host.peer<Peer>('n2').work(0, PATIENT), work };
+}
+
+function run({ act, work, fault, leadMs, slow = { measured: 0 } }: Scene, isRecorded = true): Promise<RunResult> {
   const calls = new CallStack({
     files: [{ path: 'a.ts', text: '' }],
     statements: [{ line: 10 }, { line: 20 }, { line: 30 }],
@@ -30,7 +40,7 @@ function run({ act, fault, leadMs, slow = { measured: 0 } }: Scene, isRecorded =
   let isDone = false;
   const boot = (context: BootContext): ToyNode => {
     const { host, observe } = context;
-    host.serve({ ping: () => undefined, nap: (ms: number) => host.clock.sleep(ms) });
+    host.serve({ ping: () => undefined, nap: (ms: number) => host.clock.sleep(ms), work: (at: number) => work?.(calls, at) });
     const start = async (): Promise<void> => {
       await act(host, context, calls);
       observe({ kind: 'done' });
@@ -209,7 +219,7 @@ describe('code with its own scheduler', () => {
     expect(summary).toContain('30.0 ms went to a timer on n1 (a.ts:3)');
   });
 
-  it('lists a stuck lock, and the sender that may hold it before an idle goroutine', async () => {
+  it('lists a stuck lock, and the sender that may hold it, but no idle goroutine', async () => {
     const rows = await rowsOf({
       act: async ({ clock }, { switched }) => {
         switched?.([], [at('condition', 1), at('send', 2)]);
@@ -218,9 +228,8 @@ describe('code with its own scheduler', () => {
         await clock.sleep(60_000);
       },
     });
-    expect(rows.map((row) => /waiting (.*) ever since/.exec(row)?.[1])).toEqual([
+    expect(rows.map((row) => /began to wait (.*), and never resumed/.exec(row)?.[1])).toEqual([
       'to send on a channel',
-      'on a condition variable',
       'for a lock',
     ]);
   });
@@ -253,7 +262,7 @@ describe('a missed deadline', () => {
       act: (host) => host.peer<Peer>('n2').ping('x', { timeoutMs: 9_000 }),
     });
     expect(rows).toEqual([
-      expect.stringContaining('nothing arrived (n2 was paused); the call is still waiting'),
+      expect.stringContaining('never arrived (n2 was paused). The call is still waiting'),
     ]);
   });
 
@@ -273,16 +282,33 @@ describe('a missed deadline', () => {
 
   it('names the innermost await of a lock or a signal, with its caller', async () => {
     const rows = await rowsOf({
-      act: (_host, _context, { enter }) => enter(0).pause(enter(1).pause(forever())),
+      ...handling(({ enter }) => enter(0).pause(enter(1).pause(forever()))),
     });
-    expect(rows).toEqual(['n1 has been at this await ever since (a.ts:20 ← a.ts:10).']);
+    expect(rows).toContain('n2 reached an await, and never got past it (a.ts:20 ← a.ts:10).');
+  });
+
+  it('leaves out an await that no caller is waiting for, because correct code idles there too', async () => {
+    const act: Scene['act'] = (_host, _context, { enter }) => enter(0).pause(enter(1).pause(forever()));
+    expect(await rowsOf({ act })).toEqual([]);
+  });
+
+  it('leaves out a loop that a handler started before it replied', async () => {
+    const rows = await rowsOf({
+      act: (host) => host.peer<Peer>('n2').work(0).then(forever),
+      work({ enter }) {
+        const handler = enter(0);
+        void enter(1).pause(forever());
+        handler.exit();
+      },
+    });
+    expect(rows).toEqual([]);
   });
 
   it("quotes the callers' lines if they wait in the same helper", async () => {
     const linesOf = async (...callers: number[]) => {
       const { rows } = await reportOn({
-        act: (_host, _context, { enter }) =>
-          Promise.all(callers.map((at) => enter(at).pause(enter(1).pause(forever())))),
+        act: (host) => Promise.all(callers.map((at) => host.peer<Peer>('n2').work(at, PATIENT))),
+        work: ({ enter }, at) => enter(at).pause(enter(1).pause(forever())),
       });
       return rows.flatMap(({ line }) => line || []);
     };
@@ -292,14 +318,14 @@ describe('a missed deadline', () => {
 
   it('follows a promise through a function that only returns it', async () => {
     const rows = await rowsOf({
-      act: (_host, _context, { enter }) => {
+      ...handling(({ enter }) => {
         const [outer, wrapper] = [enter(0), enter(0)];
         const promise = enter(1).pause(forever());
         wrapper.exit();
         return outer.pause(promise);
-      },
+      }),
     });
-    expect(rows).toEqual([expect.stringContaining('(a.ts:20 ← a.ts:10)')]);
+    expect(rows).toContainEqual(expect.stringContaining('(a.ts:20 ← a.ts:10)'));
   });
 
   it('leads from a long pause to the device call that failed before it', async () => {
@@ -325,7 +351,7 @@ describe('a missed deadline', () => {
     });
     expect(rows).toEqual([
       expect.stringMatching(
-        /^n1 sent 8 ping calls .* got undefined, counting from 2701.0 ms; the last request was "x"/,
+        /^n1 sent 8 ping calls .* got the reply undefined. The first call was at 2701.0 ms. The last request was "x"/,
       ),
     ]);
   });

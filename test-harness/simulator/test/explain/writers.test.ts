@@ -130,7 +130,7 @@ describe('the origin', () => {
 
   test('of a value that only the disk has is its save', () => {
     const facts = [save(1, 10, 'k', B), save(2, 30, 'k', A)];
-    expect(rowsOf([], { values: { value: A }, facts })).toEqual([`n2: disk["k"] = "${A}" (a.ts:30).`]);
+    expect(rowsOf([], { values: { value: A }, facts })).toEqual([`n2 set disk["k"] to "${A}" (a.ts:30).`]);
   });
 
   test("of a value isn't shown in a stall, where the value is only late", () => {
@@ -240,7 +240,7 @@ describe('the origin', () => {
     const facts = [save(1, 10, '(snapshot)', 'x'), save(2, 20, 'lastIncludedIndex', 9)];
     facts.push(save(3, 30, '(snapshot)', undefined));
     expect(rowsOf([], { id: 'foreign snapshot', facts })).toEqual([
-      'n2: disk["(snapshot)"] was removed (a.ts:30).',
+      'n2 removed disk["(snapshot)"] (a.ts:30).',
     ]);
   });
 });
@@ -254,8 +254,8 @@ describe('a setter', () => {
 
   test('gets a row for each of its callers', () => {
     expect(rowsOf([set(3, 30, '3'), { ...set(100, 50, '2'), before: '3' }], report)).toEqual([
-      'n1: term 1 → 3 (a.ts:10 ← a.ts:30).',
-      'n1: term 3 → 2 (a.ts:10 ← a.ts:50).',
+      'n1 changed term from 1 to 3 (a.ts:10 ← a.ts:30).',
+      'n1 changed term from 3 to 2 (a.ts:10 ← a.ts:50).',
     ]);
   });
 
@@ -304,8 +304,8 @@ describe('a step that went wrong', () => {
       change(5, 5, 'deadline', '900'),
     ];
     expect(rowsOf(notes, { values: { to: 'n3' }, wrongMs: 5 })).toEqual([
-      'n1: votedFor 1 → "n3" (a.ts:3).',
-      'n1 skipped `if (isStale)` (a.ts:1).',
+      'n1 changed votedFor from 1 to "n3" (a.ts:3).',
+      'n1 found this condition false: `if (isStale)` (a.ts:1).',
     ]);
   });
 
@@ -336,7 +336,7 @@ describe('a step that went wrong', () => {
   test('shows where it left if it changed nothing, and hides what came later', () => {
     const notes = [1, 2, 3, 5].map((atMs) => condition('left', atMs, [1, 20]));
     notes.push(change(100, 50, 'votes', '2'));
-    expect(rowsOf(notes, { wrongMs: 5 })).toEqual(['n1 left at `if (isStale)` (a.ts:1 ← a.ts:20).']);
+    expect(rowsOf(notes, { wrongMs: 5 })).toEqual(['n1 exited early at `if (isStale)` (a.ts:1 ← a.ts:20).']);
   });
 
   test("doesn't show a flag that it set and cleared again", () => {
@@ -347,7 +347,7 @@ describe('a step that went wrong', () => {
   test('shows a long value from the part that changed', () => {
     const entry = '{term: 0, command: "a rather long command"}';
     const note = { ...change(5, 10, 'log', `[${entry}, {term: 1, command: 7}]`), before: `[${entry}]` };
-    expect(rowsOf([note], { wrongMs: 5 })).toEqual(['n1: log = … {term: 1, command: 7}] (a.ts:10).']);
+    expect(rowsOf([note], { wrongMs: 5 })).toEqual(['n1 set log to a value that contains `{term: 1, command: 7}]` (a.ts:10).']);
   });
 });
 
@@ -446,13 +446,13 @@ describe('a row that names a request', () => {
   test('cites the line that sent it, after the line that acted on it', () => {
     const write = { node: 'n1', atMs: 2, event: 2, lines: linesOf(70), during: arrival(2) };
     expect(String(stepOf({ facts: [] }, write, say('wrote', { node: 'n1', what: ['x'] })).sentence)).toBe(
-      "n1 wrote x, for n2's tell request (a.ts:70). The request came from a.ts:7 ← a.ts:20.",
+      "n1 wrote x while handling n2's tell request (a.ts:70). The code that sent the request is at a.ts:7 ← a.ts:20.",
     );
   });
 
   test("doesn't repeat a line that it has, or that an earlier row in the terminal has cited", () => {
     const citing = (rows: string[]): boolean[] =>
-      rows.map((row) => row.includes('came from a.ts:7 ← a.ts:20'));
+      rows.map((row) => row.includes('request is at a.ts:7 ← a.ts:20'));
     const rows = [rowAt(2), rowAt(3), rowAt(4)];
     expect(citing(describeAll(rows))).toEqual([true, false, false]);
     expect(citing(describeAll(rows, rows.slice(0, 1)))).toEqual([true, true, false]);

@@ -1,4 +1,4 @@
-/* Puts a note into words, as in `n2: currentTerm 1 → 2 (raft.ts:88 ← raft.ts:140)`. */
+/* Puts a note into words, as in `n2 changed currentTerm from 1 to 2 (raft.ts:88 ← raft.ts:140)`. */
 import type { Sentence } from '@lockstep/sentences';
 import type { RunResult } from '../../suite/run.ts';
 import { cut, cutPhrase } from '../../trace/bounded.ts';
@@ -48,20 +48,20 @@ export function describeNote(note: PickedNote, index: LineIndex): Sentence {
     order,
     ...(isSuspect === true && { field: askableName(name) }),
   };
-  return say(`code/${kind}`, values);
+  return say(kind === 'changed' ? 'code/change' : `code/${kind}`, values);
 }
 
-function describeChange({ name = '', before, after }: CodeNote): string | Sentence {
+function describeChange({ name = '', before, after }: CodeNote): Sentence {
   if (after === undefined) {
-    if (before === undefined) return say('code/written', { name });
+    if (before === undefined) return say('change/unknown', { name });
     const isElement = name.endsWith(']');
-    return isElement ? say('code/removed', { name }) : `${name} = undefined`;
+    return isElement ? say('change/removed', { name }) : say('change/set', { name, after: 'undefined' });
   }
   const isChannelSend = name.endsWith('<-');
-  if (isChannelSend) return `${name} ${shortened(after)}`;
+  if (isChannelSend) return say('change/sent', { name: name.slice(0, -2).trim(), after: shortened(after) });
   if (before !== undefined && printedLength(before + after) <= MAX_QUOTED)
-    return `${name} ${before} → ${after}`;
-  return `${name} = ${newPartOf(after, before)}`;
+    return say('change/from to', { name, before, after });
+  return describeNewPart(name, after, before);
 }
 
 function printedLength(text: string): number {
@@ -69,12 +69,12 @@ function printedLength(text: string): number {
 }
 
 /** Long values often begin alike. If we always cut off the end, a row would show only what hasn't changed. */
-function newPartOf(after: string, before: string | undefined): string {
-  if (shortened(after) === after) return after;
+function describeNewPart(name: string, after: string, before: string | undefined): Sentence {
+  if (shortened(after) === after) return say('change/set', { name, after });
   const parts = after.split(', ');
   const start = firstNewPart(parts, before);
-  if (start <= 0) return shortened(after);
-  return shortened(`… ${parts.slice(start).join(', ')}`);
+  if (start <= 0) return say('change/start', { name, part: shortened(after) });
+  return say('change/part', { name, part: shortened(parts.slice(start).join(', ')) });
 }
 
 /** Returns the position of a test's new token, or else of the first part that differs, or else -1. */

@@ -27,7 +27,7 @@ export const PROFILE = sentences('profile', {
   'in requests': 'typical request: {bytes} bytes{part}',
   'in replies': 'typical reply: {bytes} bytes{part}',
   field: ', mostly in {path}',
-  items: ', mostly in {path} (length {count})',
+  items: ', mostly in {path}, a list of length {count}',
   list: ', in a list of length {count}',
   'its list': 'its list',
   // What stands out.
@@ -41,7 +41,7 @@ export const PROFILE = sentences('profile', {
   'too late': '{count} {method} calls of up to {bytes} bytes{part} arrived, but timed out after {timeout}.',
   grew: 'The {method} calls grew from {first} to {bytes} bytes each{part}.',
   typical: 'A typical {method} call carried {bytes} bytes{part}.',
-  rate: '{from} called {method} on {to} {count} times in {time}{why}.',
+  rate: '{from} made {count} {method} calls to {to} in {time}{why}.',
   'rate/gap': ', typically {gap} apart',
   'rate/reply': ', right after a reply',
   'rate/one item': ', with only one item in {path}',
@@ -49,8 +49,8 @@ export const PROFILE = sentences('profile', {
   unchanged: '{repeats} of the {count} writes of "{keys}" changed nothing on the disk.',
   writes: '{node} wrote "{keys}" {count} times in {time}.',
   'many keys': 'The disk of {node} has {count} keys such as "{key}", and has deleted {deleted} such keys.',
-  'key grew': 'On the disk of {node}, "{key}" grew from {first} to {bytes} bytes{part}.',
-  'one key': 'On the disk of {node}, "{key}" has {bytes} bytes{part}.',
+  'key grew': `On {node}'s disk, "{key}" grew from {first} to {bytes} bytes{part}.`,
+  'one key': `On {node}'s disk, "{key}" takes up {bytes} bytes{part}.`,
   // Evidence.
   example: 'For example, {call}',
   'by node': 'Bytes on each disk: {nodes, }.',

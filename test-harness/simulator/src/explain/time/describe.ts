@@ -1,4 +1,4 @@
-/* Puts waits into words, as in `c1 waited for a 500 ms timer when get failed; 9 such waits on c1 filled 4.5 s`. */
+/* Puts waits into words, as in `c1 waited for a 500 ms timer when get failed. c1 spent 4.5 s in 9 waits like…`. */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun } from '../../suite/explainer.ts';

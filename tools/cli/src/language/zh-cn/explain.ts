@@ -80,7 +80,7 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'slow example': '其中一次从这时开始，用了 {time}。',
   'woken late': '直到这时 {node} 上的 {name} 返回，完成这一次所需的工作才开始。',
   poll: '{node} 上的循环反复醒来，它可能只是在等别的代码。',
-  waiting: '{what}{notes}{place}。',
+  waiting: '{what}{place}{notes}。',
   'waiting/similar': '；{nodes、} 上共有 {count} 次同类等待，在测试等候的时间里占了 {time}',
   'waiting/rivals': '；{lines、} 处的 goroutine 也在同一时刻醒来',
   'waiting/await': '{node} 从这时起一直停在这个 await',
