@@ -73,7 +73,7 @@ function written({ test: id, seed, verdict, traceHash, counters }: Row): Written
   const total = traceHash === '' ? undefined : counters.events;
   const failure: Failure = {
     version: 'lockstep-failure/1',
-    revision: 3,
+    revision: 4,
     lockstepVersion: '2.0.0',
     runIdentity: '',
     why: [],

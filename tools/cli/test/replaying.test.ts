@@ -46,6 +46,16 @@ describe('a window of a replay', () => {
     expect(status).toBe(1);
   });
 
+  test('is offered by the report, around the step that went wrong and on its node', async () => {
+    const report = (await replayFile([])).out;
+    const [, options = ''] = /^ {2}Zoom in +.* replay failure\.json (.*)$/m.exec(report) ?? [];
+    const { node, atMs } = JSON.parse(recorded).verdict.explanation;
+    expect(options).toMatch(new RegExp(`^--node ${node} --from [\\d.]+ms --to [\\d.]+ms$`));
+    const { out } = await replayFile(options.split(' '));
+    expect(timesIn(out)).toContain(Number(atMs.toFixed(2)));
+    expect(out).not.toContain('Zoom in');
+  });
+
   test('starts at 0 if it has no start, and runs to the end if it has no end', async () => {
     const begin = await replayFile(['--to', '330ms']);
     expect(timesIn(begin.out)[0]).toBe(0);

@@ -40,17 +40,17 @@ async function typing(
   return { ...outcome, screens: outcome.out.split('q:quit') };
 }
 
-test("keys give a step's help and a failure's page, so that no command is left to type", async () => {
+test("keys give a step's help, a failure's page and its closer look, so that no command is left to type", async () => {
   const cwd = workAt('0.2', (text) => text.replace('old.value + value', 'value'));
   const failures = join(cwd, '.lockstep/failures');
   const pages = (): string[] => globSync('*.html', { cwd: failures });
   const withoutPage = (): string => (pages().forEach((name) => rmSync(join(failures, name))), 'p');
-  const keys = ['h', 'S', 'm', 'l', 'p', 'n', 'r', withoutPage, 'npx lockstep quit', 'q'];
+  const keys = ['h', 'S', 'm', 'l', 'p', 'n', 'r', withoutPage, 'z', 'npx lockstep quit', 'q'];
   const { screens, status } = await typing(cwd, '--advance', keys);
   expect(screens[0]).toMatch(
     /at step 0\.2.*\nh:hint 1\/1 {2}s:read step 0\.2 {2}m:mistakes {2}l:list {2}r:run {2}$/s,
   );
-  expect(screens.slice(1, 10)).toEqual(
+  expect(screens.slice(1, 11)).toEqual(
     [
       /^\s*Hint 1: how does a clerk/,
       /^\s*Step 0\.2: /,
@@ -58,8 +58,9 @@ test("keys give a step's help and a failure's page, so that no command is left t
       /✓ +0\.1 .*\n→ +0\.2 /,
       /^\s*There is no failure to show/,
       /^\s*You can skip only an optional step/,
-      /✗ kv\/0\/versions.*p:failure page/s,
+      /✗ kv\/0\/versions.*p:failure page {2}z:zoom in/s,
       /^\s*The failure's page: .*kv-0-versions.*\.html/,
+      /^\s*From [\d.]+ ms to [\d.]+ ms:.*n1 entries.*store\.ts:\d+/s,
       /^\s*Save a file, or press one of these keys/,
     ].map((pattern) => expect.stringMatching(pattern)),
   );

@@ -2,6 +2,7 @@ import * as z from 'zod';
 import {
   contradictsSchema,
   filmSchema,
+  focusSchema,
   historySchema,
   linesSchema,
   phraseSchema,
@@ -128,6 +129,7 @@ const resultSchema: z.ZodType<RunResult> = z.strictObject({
   states: longListOf(stateSchema).exactOptional(),
   phrases: phrasesSchema.exactOptional(),
   lines: z.lazy(() => z.compile(linesSchema)).exactOptional(),
+  focus: focusSchema.exactOptional(),
   fieldHistory: historySchema.exactOptional(),
   // A bug in a painter must not cost the user the run.
   film: filmSchema.catch({ width: 0, height: 0, frames: [], isSampled: false }).exactOptional(),

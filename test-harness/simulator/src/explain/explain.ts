@@ -4,7 +4,8 @@
  * 1. Run the lab's explainers and the general ones (findings.ts).
  * 2. Find the first mistake that can have caused the failure (mistakes.ts). It opens the report.
  * 3. Pick the rows of evidence (rows.ts), and the student's lines that they lead to (follow/writers.ts).
- * 4. Store all that in the result.
+ * 4. Choose the range of time that deserves a closer look (focus.ts).
+ * 5. Store all that in the result.
  */
 import { inVocabulary, type Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun, Finding } from '../suite/explainer.ts';
@@ -15,6 +16,7 @@ import { cut, cutPhrase } from '../trace/bounded.ts';
 import { contradictedBy, type TraceEvent } from '../trace/event.ts';
 import { LineIndex } from '../trace/source-lines.ts';
 import { labFindings, withGeneralFindings } from './findings.ts';
+import { focusOf } from './focus.ts';
 import { citing } from './follow/notes.ts';
 import { notesBehind } from './follow/writers.ts';
 import { byRelevance, mistakesIn, otherMistakes, type Mistake } from './mistakes.ts';
@@ -55,7 +57,7 @@ export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult 
   if (!isUnbegun) {
     outline.evidence.push(...otherMistakes(mistakes, unrelated));
     try {
-      cited = withCitedLines(result, run, outline, lines);
+      cited = withFocus(withCitedLines(result, run, outline, lines), run, outline);
     } catch (error) {
       // Like an explainer, this must not cost the user the report.
       outline.evidence.push({ sentence: say('no explanation', { error: String(error) }) });
@@ -95,6 +97,13 @@ function withCitedLines(result: RunResult, run: FailedRun, outline: Outline, lin
     evidence: evidence.filter((row) => !minor.includes(row)),
   });
   return citing(result, notes, lines);
+}
+
+function withFocus(result: RunResult, run: FailedRun, outline: Outline): RunResult {
+  const { firstMistake, lead, summary, evidence } = outline;
+  const step = firstMistake?.head ?? lead?.decision;
+  const focus = focusOf(run, { opening: summary ?? run.violation.phrase, step, evidence });
+  return focus === undefined ? result : { ...result, focus };
 }
 
 /** Returns the summary, the rows in the order of time, and the rule that the code broke. */

@@ -23,7 +23,7 @@ import { whyPath } from '../explain/path/path.ts';
 export const FAILURE_VERSION = 'lockstep-failure/1';
 
 /** Counts the changes within that format. Each one has a step in `migrations/failure-file.ts`. */
-export const REVISION = 3;
+export const REVISION = 4;
 
 /** A file keeps the pictures of its path, and of this many of its last events. A class has thousands of files. */
 const LAST_PICTURES = 60;
@@ -82,6 +82,11 @@ export const explanationSchema = z.strictObject({
   event: z.int().exactOptional().describe('The sequence number of the deciding event in the trace.'),
   details: z.array(told).exactOptional().describe('Further paragraphs.'),
 });
+
+/** Validates the range that a report suggests. */
+export const focusSchema = z
+  .strictObject({ node: z.string(), fromMs: z.number(), toMs: z.number() })
+  .describe('The node that went wrong, and the range of virtual time that a replay lists to show how.');
 
 /** The handlers that threw. An exception is rarely the violation itself, but it's often the cause. */
 const thrownSchema = z.strictObject({
@@ -205,6 +210,7 @@ export const failureSchema = z.strictObject({
       }),
     )
     .describe('The events that led to the failure, in order.'),
+  focus: focusSchema.exactOptional(),
   states: z
     .array(change)
     .exactOptional()
@@ -290,6 +296,7 @@ export function makeFailure(run: RunResult, context: FailureContext): Failure | 
     ...(prints.length === 0 ? {} : { prints: lastPrints(prints) }),
     ...(circumstances.length === 0 ? {} : { circumstances }),
     why,
+    ...(run.focus === undefined ? {} : { focus: run.focus }),
     ...recordingOf(run, why, phrases),
   };
 }

@@ -5,6 +5,7 @@ export {
   explanationSchema,
   failureFileName,
   failureSchema,
+  focusSchema,
   failureVerdictSchema,
   makeFailure,
 } from './failure-file.ts';

@@ -10,8 +10,11 @@ import { upgradeViolation } from './violation.ts';
 /** In release eecf59b6, a phrase gained a level of nesting each time its text was repeated. */
 const MAX_DEPTH = 200;
 
+/** The files of 2.0.0 have no focus. */
+const revision3Schema = failureSchema.omit({ focus: true }).extend({ revision: z.literal(3) });
+
 /** The files of 1.9.0 and before. Those of the first three releases have no revision. */
-const olderSchema = failureSchema
+const olderSchema = revision3Schema
   .omit({ lockstepVersion: true })
   .partial({ runIdentity: true, why: true })
   .extend({
@@ -19,20 +22,29 @@ const olderSchema = failureSchema
     phrases: z.array(z.tuple([z.string(), phraseSchemaOf(MAX_DEPTH)]).readonly()).exactOptional(),
   });
 
+type Revision3 = z.infer<typeof revision3Schema>;
 type OlderFailure = z.infer<typeof olderSchema>;
 
 /** Validates a failure file of any revision, and upgrades it to today's. */
 export function upgradeFailure(json: { readonly revision?: unknown }): z.ZodSafeParseResult<Failure> {
-  const isOlder = json.revision === undefined || json.revision === 2;
-  return (isOlder ? olderSchema.transform(toRevision3) : failureSchema).safeParse(json, FIRST_ISSUE_ONLY);
+  return schemaOf(json.revision).safeParse(json, FIRST_ISSUE_ONLY);
 }
 
-function toRevision3(older: OlderFailure): Failure {
+function schemaOf(revision: unknown): z.ZodType<Failure> {
+  if (revision === undefined || revision === 2) return olderSchema.transform(toRevision3).transform(toRevision4);
+  return revision === 3 ? revision3Schema.transform(toRevision4) : failureSchema;
+}
+
+function toRevision4(failure: Revision3): Failure {
+  return { ...failure, revision: REVISION };
+}
+
+function toRevision3(older: OlderFailure): Revision3 {
   const failure = older.revision === undefined ? toRevision2(older) : older;
   const { runIdentity = '', why = [], verdict } = failure;
   return {
     ...failure,
-    revision: REVISION,
+    revision: 3,
     lockstepVersion: null,
     runIdentity,
     why,

@@ -157,6 +157,8 @@ export interface RunResult {
   readonly hints?: TraceHints;
   /** With `record`, if the code reports its lines. */
   readonly lines?: SourceLines;
+  /** With `record`, if the run failed. */
+  readonly focus?: Focus;
   /** With `historyQuery`. If that names a field, the result has no other recording but `phrases`. */
   readonly fieldHistory?: History;
   /** With `record` and `inspect`: the lab's pictures. */
@@ -171,6 +173,13 @@ export interface RunResult {
   readonly choices?: readonly Choice[];
   /** With `listsActions`. A very long run has only its first actions. */
   readonly actions?: readonly RunAction[];
+}
+
+/** One node's part of a run, around the step that went wrong. It includes both ends. */
+export interface Focus {
+  readonly node: NodeId;
+  readonly fromMs: number;
+  readonly toMs: number;
 }
 
 /**

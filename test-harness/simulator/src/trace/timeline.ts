@@ -1,9 +1,11 @@
 import type { NodeId } from '@lockstep/api';
 import type { Phrase } from '@lockstep/sentences';
 import { isDeviceCall, type TraceEvent, type TraceKind, type WhyStep } from './event.ts';
+import { hundredths } from './history.ts';
 import { nodesOf } from './news.ts';
 import { packetOf, type Packet } from './packets.ts';
 import { Phrases } from './phrases.ts';
+import { foldSteps, type PlacedRow } from './repeated-steps.ts';
 import { lineBeside, LineIndex, placeOfStack } from './source-lines.ts';
 import { sayRow, timelineRows, unfoldedRows, type Row, type RowKind } from './timeline-rows.ts';
 import { displayWidth, fit, visibleText, wrap } from './visible-text.ts';
@@ -164,18 +166,19 @@ export interface ChangeRow {
 
 /**
  * Draws each of the events in `news`, with the line behind each message and each call to a device, and
- * the changes that each step made.
+ * the changes that each step made. Steps that repeat are folded.
  *
  * @param events also has the sends of those messages.
+ * @returns the lines, and the time of the last one if `options.rows` has cut the list short.
  */
 export function renderSteps(
   events: readonly TraceEvent[],
   news: readonly TraceEvent[],
-  options: Omit<TimelineOptions, 'rows' | 'toEnd'> & {
+  options: Omit<TimelineOptions, 'toEnd'> & {
     readonly lines: LineIndex;
     readonly changes: readonly ChangeRow[];
   },
-): string[] {
+): { lines: string[]; cutAtUs: number | undefined } {
   const { phrases = new Phrases(), lines, changes } = options;
   const sends = new Map(events.filter(({ kind }) => kind === 'send').map((send) => [send.message, send]));
   const messages = new Map(news.map(({ sequence, message }) => [sequence, message]));
@@ -186,18 +189,25 @@ export function renderSteps(
     const stack = send && lines.actionOf(send.sequence)?.stack;
     return stack && placeOfStack(lines, stack.slice(0, 2));
   };
-  const rows: (Row & { readonly place: string | undefined })[] = [
+  const unfolded: PlacedRow[] = [
     ...unfoldedRows(events, news, phrases).map((row) => ({ ...row, place: senderOf(row) })),
     ...changes.map((change) => ({ ...change, kind: 'change' as const, sequence: 0 })),
   ];
   // A step takes no time. Its changes follow the event that began it, and come before a violation.
   const rankOf = ({ kind }: Row): number => (kind === 'change' ? 1 : kind === 'violation' ? 2 : 0);
-  rows.sort((a, b) => a.atUs - b.atUs || rankOf(a) - rankOf(b));
+  unfolded.sort((a, b) => a.atUs - b.atUs || rankOf(a) - rankOf(b));
+  const folded = foldSteps(unfolded, phrases);
+  const limit = options.rows ?? Infinity;
+  const cutAtUs = folded.length > limit ? folded[limit - 1]?.atUs : undefined;
+  const isListed = ({ atUs }: Row): boolean => hundredths(atUs / 1000) <= hundredths((cutAtUs ?? 0) / 1000);
+  // A fold must not count the steps after the cut.
+  const rows = cutAtUs === undefined ? folded : foldSteps(unfolded.filter(isListed), phrases);
   const all = options.nodes ?? nodesOf(events);
   const nodes = all.length > MAX_IDLE_COLUMNS ? all.filter((node) => isIn(rows, node)) : all;
   const canvas = new Canvas(nodes, rows, { ...options, phrases });
   canvas.beginWith(rows);
-  return [canvas.header(), ...rows.flatMap((row) => canvas.row(row, row.place, row.kind === 'change'))];
+  const drawn = rows.flatMap((row) => canvas.row(row, row.place, row.kind === 'change'));
+  return { lines: [canvas.header(), ...drawn], cutAtUs };
 }
 
 /** Draws the steps that led to a failure as a timeline. */

@@ -143,6 +143,7 @@ const ENGLISH = {
   'one line': '1 line not shown',
   lines: '{count} lines not shown',
   'in detail': 'earlier rows omit messages and logs; later rows omit only repetitions',
+  'step repeats': '{count} more like this, until {until} ms',
   'one more': '1 more time with different numbers',
   'more of them': '{count} more times with different numbers',
   'the last': '{again}; last: {row}',

@@ -21,6 +21,7 @@ import { said, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord } from '../terminal/shell.ts';
 import { renderTable, type Column } from '../terminal/table.ts';
 import { quotedLine, showCodeFrame } from './code-frame.ts';
+import { focusIn, windowOptions } from './focus.ts';
 import {
   eventsOf,
   showListing,
@@ -99,7 +100,7 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
     options.recorded?.trace ?? failure.trace?.events,
     failure.lines?.files,
   );
-  const more = report.rows.length < whole.rows.length ? ['The page has more evidence.'] : [];
+  const more = report.rows.length < whole.rows.length ? ["The failure's page, linked below, has more evidence."] : [];
   const remarks = [...more, ...(empty ? [empty] : [])].map((text) => ({ text: said(io, text) }));
   const folders = codeFolders(failure);
   showRows(io, [...report.rows, ...remarks], index, folders);
@@ -196,7 +197,7 @@ function showTimeline(
 function showWhatNext(
   io: Io,
   failure: Failure,
-  { file, page, impl, layers, next, isRecorded }: FailureViewOptions,
+  { file, page, impl, layers, next, isRecorded, window }: FailureViewOptions,
 ): void {
   // A path or a command stays on one line, so that it can be copied.
   const offer = (label: string, text: string): void =>
@@ -206,6 +207,8 @@ function showWhatNext(
   const again = replayCommand(io, file, impl, layers);
   const suspect = suspectField(failure);
   const same = isRecorded === true ? `${again} --recorded` : again;
+  const focus = window === undefined ? focusIn(failure) : undefined;
+  if (focus !== undefined) offer('Zoom in', `${same} ${visibleText(windowOptions(focus))}`);
   if (suspect !== undefined) {
     const words = `--field ${shellWord(suspect.field)} --node ${shellWord(suspect.node)}`;
     offer('History', `${same} ${visibleText(words)}`);

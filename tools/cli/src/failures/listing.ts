@@ -27,6 +27,7 @@ import { UsageError } from '../terminal/exit.ts';
 import { rowColumns, said, type Io } from '../terminal/io.ts';
 import { WINDOW_ROWS } from '../terminal/options.ts';
 import { describeEntry, type Wording } from './change-text.ts';
+import { withCountersJoined } from './counters.ts';
 
 /** An interval of virtual time in ms, including both ends. */
 export interface Window {
@@ -138,24 +139,17 @@ export function showWindow(
   },
 ): void {
   const { node, code } = options;
-  const entries = code?.history.entries ?? [];
   const own = eventsOf(node, eventsIn(trace, asked));
-  const rows = [...newsIn(own, entries).filter(({ kind }) => kind !== 'send'), ...entries];
-  const times = rows.map(({ atUs }) => atUs).sort((a, b) => a - b);
-  const lastUs = times.length > WINDOW_ROWS ? times[WINDOW_ROWS - 1] : undefined;
-  const window = lastUs === undefined ? asked : { ...asked, toMs: hundredths(lastUs / 1000) / 100 };
-  const events = eventsIn(own, window);
+  const { lines, cutAtUs } =
+    code === undefined ? linesWithoutCode(io, own, asked, options) : linesWithCode(io, own, asked, { ...options, code });
+  const window = until(asked, cutAtUs);
   showMissingStart(io, trace, window);
   const stretch = describeWindow(io, window);
-  const lines =
-    code === undefined
-      ? linesOf(io, events, { ...options, rows: Infinity, toEnd: true })
-      : linesWithCode(io, events, window, { ...options, code });
   // The first line is the header.
   if (lines.length < 2) {
     const last = formatMs((trace.at(-1)?.atUs ?? 0) / 1000);
     const end = said(io, `; the last event of the run is at ${last}.`);
-    const what = events.length === 0 ? ', nothing happens' : ', only minor events happen';
+    const what = own.length === 0 ? ', nothing happens' : ', only minor events happen';
     io.out(`  ${stretch}${said(io, what)}${end}`);
     return;
   }
@@ -174,27 +168,54 @@ export function showWindow(
           'A message has the line that sent it, and a change the line that made it.',
         ];
   for (const remark of remarks) io.out(`  ${said(io, remark)}`);
-  if (lastUs === undefined) return;
+  if (cutAtUs === undefined) return;
   const next = `--from ${(window.toMs + 0.01).toFixed(2)}ms`;
   io.out(io.colors.bold(`  ${said(io, `The list stops after ${WINDOW_ROWS} events. To go on: ${next}`)}`));
+}
+
+/** The lines of a window, and the time of the last one if there was no room for more. */
+interface Drawn {
+  readonly lines: readonly string[];
+  readonly cutAtUs: number | undefined;
+}
+
+function until(window: Window, atUs: number | undefined): Window {
+  return atUs === undefined ? window : { ...window, toMs: hundredths(atUs / 1000) / 100 };
+}
+
+function linesWithoutCode(
+  io: Io,
+  events: readonly TraceEvent[],
+  window: Window,
+  options: Pick<ListingOptions, 'nodes' | 'phrases'>,
+): Drawn {
+  const rows = newsIn(events, []).filter(({ kind }) => kind !== 'send');
+  const cutAtUs = rows.length > WINDOW_ROWS ? rows[WINDOW_ROWS - 1]?.atUs : undefined;
+  const listed = eventsIn(events, until(window, cutAtUs));
+  return { lines: linesOf(io, listed, { ...options, rows: Infinity, toEnd: true }), cutAtUs };
 }
 
 /** Draws a window in which each message has its sender's line, and each step its changes. */
 function linesWithCode(
   io: Io,
   events: readonly TraceEvent[],
-  { toMs }: Window,
+  window: Window,
   { code, ...options }: Pick<ListingOptions, 'nodes' | 'phrases'> & { readonly code: WindowCode },
-): string[] {
+): Drawn {
   const lines = new LineIndex(code.lines);
-  const entries = code.history.entries.filter(({ atUs }) => hundredths(atUs / 1000) <= hundredths(toMs));
-  const changes = entries.map((entry) => ({
+  const { entries, total } = code.history;
+  const changes = withCountersJoined(entries).map((entry) => ({
     atUs: entry.atUs,
     node: entry.node,
     text: describeEntry(io, entry, code, lines),
     place: placeOfStack(lines, entry.stack),
   }));
-  return renderSteps(events, newsIn(events, entries), { ...options, ...styleFor(io), lines, changes });
+  // Without their changes, later steps would seem to have done nothing.
+  const recordedUntilUs = total > entries.length ? entries.at(-1)?.atUs : undefined;
+  const listed = eventsIn(events, until(window, recordedUntilUs));
+  const style = { ...options, ...styleFor(io), rows: WINDOW_ROWS };
+  const drawn = renderSteps(listed, newsIn(listed, entries), { ...style, lines, changes });
+  return { lines: drawn.lines, cutAtUs: drawn.cutAtUs ?? recordedUntilUs };
 }
 
 /** Picks the events to list. Even a repeated message is news if its step changed something. */

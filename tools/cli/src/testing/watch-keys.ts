@@ -4,11 +4,13 @@
  */
 import { findStep, findSteps } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { displayWidth, makeFailure } from '@lockstep/test-harness/trace';
+import { displayWidth, makeFailure, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { plannedSteps, progressInFolder, storedRuns } from '../code/progress.ts';
 import { showStepTable } from '../code/progress-table.ts';
+import { showEvents } from '../failures/events.ts';
+import { focusIn } from '../failures/focus.ts';
 import { runAgain } from '../failures/run-again.ts';
 import { writeFailures } from '../failures/write-failures.ts';
 import { findStop } from '../labs/documents.ts';
@@ -68,6 +70,10 @@ const KEYS: Readonly<Record<string, (now: Moment) => Offer | string>> = {
     failure === undefined
       ? said(io, 'There is no failure to show.')
       : { label: said(io, 'failure page'), act: () => openPage(io, failure, watch.ending) },
+  z: ({ io, tester: { failure }, watch }) =>
+    failure === undefined
+      ? said(io, 'There is no failure to show.')
+      : { label: said(io, 'zoom in'), act: () => zoomIn(io, failure, watch.ending) },
   n: (now) =>
     now.tester.canSkip
       ? { label: said(now.io, 'skip'), act: () => ask(now, 'skip'), isControl: true }
@@ -198,14 +204,26 @@ async function openPage(io: Io, shown: ShownFailure, signal: AbortSignal): Promi
     io.out(fitted(io, said(io, "Couldn't start a browser. Open the page yourself.")));
 }
 
-async function writePage(
-  io: Io,
-  { failure, loaded }: ShownFailure,
-  signal: AbortSignal,
-): Promise<string | undefined> {
-  const row = await whileSaying(io, `recording ${failure.test.id}`, runAgain(failure, loaded, { signal }));
+async function writePage(io: Io, shown: ShownFailure, signal: AbortSignal): Promise<string | undefined> {
+  const recorded = await record(io, shown, signal);
   if (signal.aborted) return undefined;
-  const recorded = (row && makeFailure(row, failure)) ?? failure;
+  const { loaded } = shown;
   const [written] = await writeFailures(io, [recorded], loaded, { isRare: () => false });
   return written?.page;
+}
+
+/** Lists what the command after "Zoom in" lists. It runs the code that failed, whatever has been saved since. */
+async function zoomIn(io: Io, shown: ShownFailure, signal: AbortSignal): Promise<void> {
+  const failure = shown.failure.trace === null ? await record(io, shown, signal) : shown.failure;
+  if (signal.aborted) return;
+  const listing = focusIn(failure);
+  if (listing === undefined) return io.out(fitted(io, said(io, 'This failure points to no single node.')));
+  const run = runAgain(failure, shown.loaded, { signal, listing });
+  const row = await whileSaying(io, `recording ${failure.test.id}`, run);
+  if (row !== undefined) showEvents(io, row, listing.window, listing.node);
+}
+
+async function record(io: Io, { failure, loaded }: ShownFailure, signal: AbortSignal): Promise<Failure> {
+  const row = await whileSaying(io, `recording ${failure.test.id}`, runAgain(failure, loaded, { signal }));
+  return (row && makeFailure(row, failure)) ?? failure;
 }

@@ -136,6 +136,7 @@ export const TRACE: Translation<typeof ENGLISH> = {
   'one line': '省略 1 行',
   lines: '省略 {count} 行',
   'in detail': '上面省略了消息和日志，下面只省略重复的内容',
+  'step repeats': '截至 {until} ms 还有 {count} 次类似的',
   'one more': '重复 1 次，仅数字不同',
   'more of them': '重复 {count} 次，仅数字不同',
   'the last': '{again}；最后一次：{row}',

@@ -1,0 +1,21 @@
+import type { HistoryEntry } from '@lockstep/test-harness/trace';
+
+/** Joins the changes that one line makes to a number in one step: `0 → 1` and `1 → 2` become `0 → 2`. */
+export function withCountersJoined(entries: readonly HistoryEntry[]): HistoryEntry[] {
+  const joined: HistoryEntry[] = [];
+  const positions = new Map<string, number>();
+  for (const entry of entries) {
+    const { kind, atUs, node, name, stack, before, after = '' } = entry;
+    const key = `${atUs} ${node} ${name} ${stack[0]}`;
+    const position = positions.get(key) ?? joined.length;
+    const earlier = joined[position];
+    const isCounter = kind === 'change' && /^-?\d+$/.test(after);
+    if (isCounter && earlier !== undefined && earlier.after === before) {
+      joined[position] = { ...earlier, after };
+      continue;
+    }
+    if (isCounter) positions.set(key, joined.length);
+    joined.push(entry);
+  }
+  return joined;
+}
