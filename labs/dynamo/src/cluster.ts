@@ -186,13 +186,12 @@ export class Cluster extends ServerCluster<Driver> {
 
   /** Waits until these servers are up. By default, it waits for all. */
   async ready(servers?: readonly NodeId[]): Promise<void> {
-    await this.world.until(
-      () => (servers ?? this.servers).every((server) => this.world.driver(server) !== undefined),
-      {
-        withinMs: SETTLE_MS,
-        violation: () => broken('boot/late', { waited: SETTLE_MS }, { kind: 'liveness' }),
-      },
-    );
+    const booting = (): NodeId[] =>
+      (servers ?? this.servers).filter((server) => this.world.driver(server) === undefined);
+    await this.world.until(() => booting().length === 0, {
+      withinMs: SETTLE_MS,
+      violation: () => broken('boot/late', { servers: booting(), waited: SETTLE_MS }, { kind: 'liveness' }),
+    });
   }
 
   /** Shuts a server down permanently. */

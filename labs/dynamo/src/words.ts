@@ -119,7 +119,7 @@ const ENGLISH = {
   ],
   'availability/still waiting':
     "{node} can reach a quorum again, but hasn't answered its waiting requests within {limit} ms.",
-  'boot/late': 'Some servers are still booting {waited} ms after the last fault.',
+  'boot/late': 'Timed out after {waited} ms waiting for {servers and } to finish booting.',
   'availability/no answer':
     "{node} didn't answer {what} within {limit} ms, although it could reach enough servers (including itself).",
   'availability/alone': [

@@ -2,7 +2,7 @@
 import { labelOf, leadOf, observationsOf, slowRequest } from '@lockstep/test-harness/explain';
 import type { Explainer, Finding } from '@lockstep/test-harness/explain';
 import type { Peeked } from '../src/peeks.ts';
-import type { Seen, WrongCounter, WrongOutput } from '../src/seen.ts';
+import type { JobStall, Seen, WrongCounter, WrongOutput } from '../src/seen.ts';
 import { isAbout } from '../src/words.ts';
 import { lastCalls, uncommitted } from './completion.ts';
 import { wrongCounter } from './counters.ts';
@@ -50,7 +50,13 @@ function explainFailedJob(job: JobRecord): Finding[] {
   const localFiles = job.files.filter(({ node }) => node !== undefined);
   const damage = damagedFile(job, localFiles);
   if (damage !== undefined) return [damage];
-  return isStuck ? unfinished(job) : [];
+  if (!isStuck) return [];
+  const findings = unfinished(job);
+  if (leadOf<JobStall>(job.run, 'stall')?.isForTask !== true) return findings;
+  // The test may hold up another task on purpose, so "the job is stuck" would name the wrong wait.
+  return findings.map((finding) =>
+    finding.wrong === undefined ? { ...finding, summary: undefined } : finding,
+  );
 }
 
 /** Times the last job, from its posting until the coordinator reports success. */

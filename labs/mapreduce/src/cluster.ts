@@ -277,7 +277,10 @@ export class Cluster extends BaseCluster<Driver> {
   ): Promise<void> {
     await this.poll(() => this.attempts > mostAttempts, sinceMs + withinMs - this.world.now);
     const lead = { kind: 'stall', sinceMs } as const;
-    if (!this.isOver) this.world.fail({ lead, ...this.#late(this.world.now - sinceMs) });
+    if (!this.isOver) {
+      const violation = this.attempts > mostAttempts ? this.#looping() : this.#late(this.world.now - sinceMs);
+      this.world.fail({ lead, ...violation });
+    }
     noteHeadroom('ms until the job is over', this.world.now - sinceMs, withinMs);
     this.#rejectFailure();
   }
@@ -469,6 +472,11 @@ export class Cluster extends BaseCluster<Driver> {
       text: `${3 * i} ${words}\n${3 * i + 1} the question\n${3 * i + 2} ${words}\n`,
     }));
     this.post({ app: 'word-count', inputs, recordMs: 100, keyMs: 60, job: { reduceTasks: 2 } });
+  }
+
+  #looping(): Violation {
+    const values = { attempts: this.attempts, progress: describeProgress(this.progress) };
+    return broken('job completion/too many attempts', values, { kind: 'liveness' });
   }
 
   #late(withinMs: number): Violation {

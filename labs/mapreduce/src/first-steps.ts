@@ -1,7 +1,11 @@
 import { labrpc } from '@lockstep/test-harness/faults';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Expected } from './cluster.ts';
+import { untilTask } from './until-task.ts';
 import { broken } from './words.ts';
+
+/** How long a worker has to map the three lines. */
+const MAPPED_MS = 3_000;
 
 /** Posts a job with a three-line file, one map task and one reduce task. */
 function postSmallJob(cluster: Cluster): Expected {
@@ -20,10 +24,10 @@ const mapped = defineTest<Cluster>({
   network: () => labrpc(),
   async run(cluster) {
     const { records } = postSmallJob(cluster);
-    await cluster.world.until(() => cluster.watch.mapCalls >= records, {
-      withinMs: 3_000,
+    await untilTask(cluster, () => cluster.watch.mapCalls >= records, {
+      withinMs: MAPPED_MS,
       violation: () => {
-        const values = { count: cluster.watch.mapCalls, total: records };
+        const values = { count: cluster.watch.mapCalls, total: records, waited: MAPPED_MS };
         return broken('job completion/lines', values, { kind: 'liveness' });
       },
     });

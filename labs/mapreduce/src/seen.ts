@@ -1,5 +1,5 @@
 import type { JobProgress, NodeId } from '@lockstep/api';
-import type { Lead } from '@lockstep/test-harness/explain';
+import type { Lead, Stall } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 
 /** What this lab's judges observe: files, calls of the application, and the status of the coordinator and workers. */
@@ -112,3 +112,9 @@ export type WrongOutput = Lead & {
 
 /** A counter differs from that of a sequential run. */
 export type WrongCounter = Lead & { kind: 'counter'; name: string; count: number; expected: number };
+
+/** A wait has timed out. */
+export interface JobStall extends Stall {
+  /** True if the test waited for a worker to begin a task. The job wasn't due to end yet. */
+  readonly isForTask?: boolean;
+}

@@ -12,6 +12,9 @@ const PROPERTIES = {
   },
   counters: { headline: 'wrong counter' },
   'job completion': { headline: "job doesn't finish", expected: 'the job succeeds in time' },
+  'job completion/idle task withheld': { headline: 'worker gets no task' },
+  'job completion/lines': { headline: 'map not called' },
+  'job completion/no task after a restart': { headline: 'worker gets no task' },
   'job failure': { headline: 'job failure not reported' },
   output: { headline: 'wrong output' },
   'whole records': {
@@ -89,6 +92,8 @@ const ENGLISH = {
   'job completion/failed':
     'The coordinator reports that the job failed ({failure}), but it should have succeeded.',
   'job completion/late': "The job still isn't over after {waited} ms. {progress}",
+  'job completion/too many attempts':
+    "The job still isn't over after {attempts} attempts at its tasks, so the test stopped waiting. {progress}",
   'job completion/never': 'Timed out after {waited} ms waiting for {what}. {progress}',
   'job completion/idle task withheld': [
     'n3 has been up for {waited} ms without a task, although nobody is running one of the map tasks. Only n2 is ',
@@ -98,7 +103,8 @@ const ENGLISH = {
     "n1 restarted {waited} ms ago, and hasn't begun a task since. ",
     "A new boot's requests aren't duplicates of the old boot's.",
   ],
-  'job completion/lines': 'map was called for {count} of the {total} lines of in/0',
+  'job completion/lines':
+    'after {waited} ms, map has been called for only {count} of the {total} lines of in/0',
   'worker exit/late': "The job ended {waited} ms ago, but these workers haven't finished: {workers, }.",
   'undone/boot': "the coordinator still hasn't started",
   'undone/job': "the job still isn't over: {phases; }",

@@ -137,6 +137,12 @@ describe("the report on a job that doesn't end", () => {
   const fetching = (run: RecordedJob): RecordedJob =>
     times(4, run.progress(2).wait(90_000), (one) => one.call('n2', 'n1', undefined, true));
 
+  it("doesn't call the job stuck if the test only waited for a worker to get a task", () => {
+    const lead = { kind: 'stall', sinceMs: 0 };
+    expect(half().report('job completion', { lead })).toContain('The job is stuck');
+    expect(half().report('job completion', { lead: { ...lead, isForTask: true } })).not.toContain('stuck');
+  });
+
   it.each<[cause: string, run: RecordedJob, report: RegExp]>([
     ['a task that never began', half(), /^The job is stuck at map 1, for which no worker/],
     [

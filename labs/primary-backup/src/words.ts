@@ -1,7 +1,11 @@
 import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 
+const NO_INPUT = { headline: 'packet not delivered', expected: 'a busy guest still gets its packets' };
+
 const PROPERTIES = {
   availability: { headline: 'service unavailable', expected: 'the service keeps answering its clients' },
+  'availability/given nothing': NO_INPUT,
+  'availability/not interrupted': NO_INPUT,
   'bounded lag': { headline: 'primary too far ahead', isLimit: true },
   'deterministic replay': {
     headline: 'backup diverges',
@@ -17,6 +21,8 @@ const PROPERTIES = {
     headline: 'disk request stuck',
     expected: "each of the guest's disk requests completes",
   },
+  'disk requests/no read': { headline: 'no disk request' },
+  'disk requests/none': { headline: 'no disk request' },
   'genuine inputs': {
     headline: 'wrong input to the guest',
     expected: "the guest's inputs come from the devices",
@@ -53,6 +59,7 @@ const PROPERTIES = {
   },
   redundancy: { headline: 'no new backup', expected: 'a spare becomes the backup in time' },
   replay: { headline: 'backup falls behind', expected: 'the backup catches up with the primary' },
+  'replay/no log': { headline: 'log not sent', expected: 'the primary sends each input to its backup' },
   'single-machine equivalence': {
     headline: 'outputs contradict each other',
     expected: 'the service behaves like a single machine',
@@ -175,7 +182,6 @@ const ENGLISH = {
     'n1 sent an answer that depends on {needed} packets, but after the crash n2 could replay only {replayed}. An ',
     'output must wait until the backup has every earlier entry, with no gap (§2.2).',
   ],
-  'availability/answered': 'the guest answered only {count} of {total} packets',
   'availability/not interrupted': "a packet arrived {waited} ms ago, but the guest still hasn't received it",
   'availability/spinning': [
     '{node} called machine.run {runs} times in a row, and its guest stayed at instruction {at}. A guest ',
@@ -185,19 +191,20 @@ const ENGLISH = {
     '{node} handled {events} events in {ms} ms, although its guest was idle. Sleep after an idle exit.',
   'availability/given nothing': 'the guest got no input for {waited} ms while its disk was busy',
   'availability/live': "the guest hasn't answered for {waited} ms, although its server is live: {why}",
-  'disk requests/reads nothing': 'the disk guest never reads from the disk',
-  'availability/takes no packets': "n1 doesn't take packets from its network card",
   'redundancy/no copy': "the primary didn't copy its machine to the spare in time",
-  'availability/silent guest': "the guest doesn't answer",
-  'availability/stands still': "the primary doesn't continue after losing its backup",
-  'disk requests/asks for nothing': 'the disk guest makes no disk requests',
   'disk requests/stuck': 'a disk request never completed',
-  'availability/not within a second': "the guest's answer wasn't sent within a second",
+  'availability/no output': 'the test waited {waited} ms for the guest to produce an answer: {why}',
+  'availability/not taken':
+    'the test waited {waited} ms for the primary to take a packet from its network card: {why}',
+  'availability/unanswered':
+    'the guest has answered only {count} of {total} packets after {waited} ms: {why}',
+  'availability/not alone':
+    'the test waited {waited} ms for the primary to continue without its backup, but no server has won epoch 2',
+  'disk requests/none': 'the test waited {waited} ms for the guest to have a disk request pending: {why}',
+  'disk requests/no read': 'the test waited {waited} ms for the guest to have a disk read pending: {why}',
   'availability/no claim':
     'the backup has had no message for {waited} ms, but no server has won the next epoch',
   'availability/no address': "the backup doesn't take over the service's address",
-  'availability/not done':
-    "the guest hasn't finished after 15 s, although the backup needs only 2 s for the same work",
   'stability/went on needlessly':
     '{live} dropped the other server and continued alone, although neither had failed',
   'stability/went live needlessly': '{live} went live, although nothing had failed for several seconds',

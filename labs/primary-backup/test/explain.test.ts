@@ -300,7 +300,7 @@ it("a needless failover is shown with the peer's silence, whatever a spare has s
 });
 
 describe('a service that has stalled', () => {
-  const silence = broken('availability/silent guest', {}, { kind: 'liveness' });
+  const silence = broken('availability/no address', {}, { kind: 'liveness' });
   const takeover = [crash('n1', 10), won('n2', 20)];
   const cut: Facts = [{ kind: 'cut', ...stamp('n1', 5), unreachable: ['n2'] }];
 

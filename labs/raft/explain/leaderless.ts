@@ -16,9 +16,9 @@ import {
   rolesOf,
   withMajority,
 } from '@lockstep/test-harness/explain';
-import type { Finding, Role, Sent, Stall } from '@lockstep/test-harness/explain';
+import type { Finding, Role, Sent } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
-import type { LogRun } from '../src/leads.ts';
+import type { LogRun, LogStall } from '../src/leads.ts';
 import { describeRound, type Calls } from './campaigns.ts';
 import { describeNewTerm } from './new-term.ts';
 import { describeHandling } from './trigger.ts';
@@ -44,9 +44,9 @@ interface Leadership {
 
 /** Reports that a connected majority had no leader, or kept replacing it, while the test waited. */
 export function leaderless(run: LogRun): Finding[] {
-  const stall = leadOf<Stall>(run, 'stall');
+  const stall = leadOf<LogStall>(run, 'stall');
   const nodes = withMajority(run, run.servers);
-  if (stall === undefined || nodes.length === 0) return [];
+  if (stall === undefined || stall.needsNoLeader === true || nodes.length === 0) return [];
   // Until the last fault or repair, these servers may have had a leader elsewhere, or no majority.
   const stableMs = lastFaultOrRepairMs(run);
   const leaderships = leadershipsOf(run, nodes);

@@ -2,20 +2,23 @@ import type { NodeId, StartResult } from '@lockstep/api';
 import { sizeOf } from '@lockstep/api';
 import type { Sentence, Value } from '@lockstep/sentences';
 import { ServerCluster, type Milestone } from '@lockstep/test-harness/services';
-import { Interrupted, noteHeadroom, textOf } from '@lockstep/test-harness/suite';
+import { Interrupted, noteHeadroom } from '@lockstep/test-harness/suite';
 import type { ScriptWorld, Undone, Violation } from '@lockstep/test-harness/suite';
 import { RAFT_SCOPE } from './boot.ts';
 import { asCommand, makeCommand, operationOf, show } from './commands.ts';
 import type { Command } from './commands.ts';
 import type { Driver } from './driver.ts';
-import { explainLag } from './lag.ts';
 import type { ServerProgress } from './lag.ts';
 import * as N from './numbers.ts';
 import { describeNextTerm, describeServers, leadToNextTerm } from './report.ts';
 import type { ServerChange, ServerReport } from './report.ts';
 import type { RaftSeen } from './seen.ts';
+import { commandRejected, notApplied, timedOut } from './timeouts.ts';
 import { findUndone } from './undone.ts';
-import { broken, say, type Property } from './words.ts';
+import { broken, say } from './words.ts';
+
+/** How many leaders `startAtLeader` tries. */
+const START_ATTEMPTS = 5;
 
 /** A command that a server has accepted, with the index and term that it returned. */
 export interface Start extends StartResult {
@@ -266,12 +269,13 @@ export class Cluster extends ServerCluster<Driver> {
 
   /** Waits for a leader and submits a command to it. Retries a few times if an election interferes. */
   async startAtLeader(operation: string): Promise<Start> {
-    const from = this.world.now;
-    for (let attempt = 0; attempt < 5; attempt++) {
-      const accepted = await this.start(await this.checkOneLeader(), operation);
+    for (let attempt = 1; ; attempt++) {
+      const leader = await this.checkOneLeader();
+      const accepted = await this.start(leader, operation);
       if (accepted !== undefined) return accepted;
+      if (attempt === START_ATTEMPTS)
+        return this.world.fail(commandRejected(this, leader, say('rejected often', { count: attempt })));
     }
-    return this.notLive('leader stability', say('a leader to accept', { command: show(operation) }), from);
   }
 
   /** Returns the servers that have applied `index` in their current boot. */
@@ -288,7 +292,7 @@ export class Cluster extends ServerCluster<Driver> {
     const from = this.world.now;
     return this.world.until(() => this.world.driver(node)?.appliedAt(index) !== undefined, {
       ...options,
-      violation: () => this.liveness('agreement', say('to apply', { node, index }), from, [node]),
+      violation: () => notApplied(this, { index, needed: [node] }, from),
     });
   }
 
@@ -311,6 +315,7 @@ export class Cluster extends ServerCluster<Driver> {
   ): Promise<number> {
     const from = this.world.now;
     let next = 0;
+    let index: number | undefined;
     while (this.world.now - from < withinMs) {
       noteHeadroom('ms to agree', this.world.now - from, withinMs);
       let accepted: Start | undefined;
@@ -318,11 +323,12 @@ export class Cluster extends ServerCluster<Driver> {
         const node = this.at(next++);
         if (this.isConnected(node)) accepted = await this.start(node, operation);
       }
+      index = accepted?.index ?? index;
       if (accepted === undefined) await this.sleep(N.NO_LEADER_PAUSE_MS);
       else if (await this.#isAppliedInTime(accepted, expected)) return accepted.index;
       else if (!retry) break;
     }
-    return this.notLive('agreement', toApply(expected, show(operation)), from, this.#needed(expected));
+    return this.#failToApply(expected, show(operation), index, from);
   }
 
   async #isAppliedInTime({ index, command }: Start, expected: number): Promise<boolean> {
@@ -358,17 +364,16 @@ export class Cluster extends ServerCluster<Driver> {
       await this.sleep(pauseMs);
       if (pauseMs < N.WAIT_LAST_MS) pauseMs *= 2;
     }
-    return this.notLive(
-      'agreement',
-      toApply(expected, say('index', { index })),
-      from,
-      this.#needed(expected),
-    );
+    return this.#failToApply(expected, say('index', { index }), index, from);
   }
 
-  /** Returns the connected servers if all of them are needed to reach `expected`. */
-  #needed(expected: number): NodeId[] | undefined {
-    return expected >= this.connected.length ? this.connected : undefined;
+  #failToApply(count: number, entry: string | Sentence, index: number | undefined, from: number): never {
+    const what =
+      count === 1
+        ? say('one server to apply', { what: entry })
+        : say('servers to apply', { count, what: entry });
+    const needed = count >= this.connected.length ? this.connected : undefined;
+    return this.world.fail(notApplied(this, { what, index, needed }, from));
   }
 
   // Quiet periods. The absent servers are cut off, so only the connected servers take part.
@@ -376,7 +381,7 @@ export class Cluster extends ServerCluster<Driver> {
   protected override readonly needsMajority = true;
 
   protected override undone(): Undone | undefined {
-    return findUndone(this.#progress());
+    return findUndone(this.progress());
   }
 
   protected override get recoveryMs(): number {
@@ -419,40 +424,19 @@ export class Cluster extends ServerCluster<Driver> {
     return describeServers(this.servers.map((node) => this.#report(node)));
   }
 
-  /** Fails the run, because the event that the test has been waiting for since `from` didn't happen. */
-  notLive(property: string, awaited: string | Sentence, from: number, needed?: readonly NodeId[]): never {
-    return this.world.fail(this.liveness(property, awaited, from, needed));
+  /** Fails the run with {@link liveness}. */
+  notLive(property: string, awaited: string | Sentence, from: number): never {
+    return this.world.fail(this.liveness(property, awaited, from));
   }
 
-  /**
-   * Returns the violation for a wait that timed out. If the test waited for agreement, the message starts with the
-   * servers that are behind.
-   *
-   * @param needed the servers that the test was waiting for, if it needed all of them to apply a command.
-   */
-  liveness(
-    property: string,
-    awaited: string | Sentence,
-    from: number,
-    needed?: readonly NodeId[],
-  ): Violation {
-    const values = {
-      waited: Math.round(this.world.now - from),
-      awaited: textOf(awaited),
-      servers: this.reports(),
-    };
-    const lead = { kind: 'stall', sinceMs: from };
-    // A teacher's test may name a property of its own.
-    const facts = { kind: 'liveness', property: property as Property, lead } as const;
-    const wait = { sinceMs: from, needed };
-    const lag = property === 'agreement' ? explainLag(this.#progress(), wait) : undefined;
-    if (lag === undefined) return broken('waited', values, facts);
-    const { sentences, ...pointers } = lag;
-    return broken('waited for laggards', { ...values, lag: sentences }, { ...facts, ...pointers });
+  /** Returns the violation for a wait for a leader that began at `from`. `timeouts.ts` has those of other waits. */
+  liveness(property: string, awaited: string | Sentence, from: number): Violation {
+    return timedOut(this, property, awaited, from);
   }
 
-  #progress(): ServerProgress[] {
-    return this.connected.flatMap((node) => {
+  /** Returns how far each running server has got, if it's connected or one of `others`. */
+  progress(others: readonly NodeId[] = []): ServerProgress[] {
+    return [...new Set([...this.connected, ...others])].flatMap((node) => {
       const driver = this.world.driver(node);
       if (driver === undefined) return [];
       const { status, accepted, appliedAtMs, service } = driver;
@@ -473,10 +457,6 @@ export class Cluster extends ServerCluster<Driver> {
     if (driver === undefined) return { id, state: this.world.isUp(id) ? 'booting' : 'down', isConnected };
     return { id, state: 'up', isConnected, status: driver.status, applied: driver.service.lastApplied };
   }
-}
-
-function toApply(count: number, what: string | Sentence): Sentence {
-  return count === 1 ? say('one server to apply', { what }) : say('servers to apply', { count, what });
 }
 
 /** Returns the encoded size of a command, without any framing. */

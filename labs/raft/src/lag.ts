@@ -22,12 +22,14 @@ export interface ServerProgress {
   readonly reconnectedMs?: number | undefined;
 }
 
-/** The opening sentences of a liveness failure, and where the harness should look for the cause. */
+/** What a wait still lacked, starting with a clause, and where the harness should look for the cause. */
 export type Lag = { readonly sentences: readonly Sentence[] } & Pick<Violation, 'node' | 'lead'>;
 
 /** What a test waited for. */
 export interface Wait {
   readonly sinceMs: number;
+  /** The entry's index, or `undefined` if no server accepted the command. */
+  readonly index: number | undefined;
   /**
    * The servers that were all expected to apply the command. By default, only servers in the same term as the most
    * advanced server count, because the test may have cut off the others.
@@ -35,26 +37,36 @@ export interface Wait {
   readonly needed?: readonly NodeId[] | undefined;
 }
 
-/** Names a server that is behind, by how much and for how long, and what last happened to it. */
-export function explainLag(servers: readonly ServerProgress[], wait: Wait): Lag | undefined {
-  const { needed } = wait;
+/** Names a server that lacks the awaited entry, how far behind it is and for how long, and what last happened to it. */
+export function explainLag(servers: readonly ServerProgress[], wait: Wait): Lag {
+  const { needed, index, sinceMs } = wait;
+  const lead = { kind: 'stall', sinceMs };
+  if (index === undefined) return { sentences: [say('not accepted', {})], lead };
+  const absent = needed?.find((node) => !servers.some((server) => server.node === node));
+  if (absent !== undefined) return { sentences: [say('not running', { node: absent })], lead };
+
   const [front] = servers.toSorted(
     (a, b) =>
       b.commands.length - a.commands.length ||
       b.status.term - a.status.term ||
       Number(b.status.isLeader) - Number(a.status.isLeader),
   );
-  if (front === undefined || needed?.length === 0) return undefined;
-  const first = servers
-    .filter(({ node, status }) => needed?.includes(node) ?? status.term === front.status.term)
-    .find(({ commands }) => commands.length < front.commands.length);
-  if (first === undefined) return explainStandstill(servers, front, wait);
+  if (front === undefined) return { sentences: [say('nothing applied', {})], lead };
+
+  const behind = servers.filter(({ commands }) => commands.length < Math.min(index, front.commands.length));
+  const isApplied = front.commands.length >= index;
+  let first = behind.find(({ node, status }) => needed?.includes(node) ?? status.term === front.status.term);
+  if (isApplied && needed === undefined) first ??= behind[0];
+  if (first === undefined) {
+    if (isApplied) return { sentences: [say('index taken', { index })], lead };
+    return { lead, ...explainStandstill(servers, front, wait) };
+  }
   const { length } = first.commands;
   const sentences = describeLaggard(first, front);
   return {
     sentences,
     node: first.node,
-    lead: { ...leadTo(first, length + 1, front.commands[length]), sinceMs: wait.sinceMs },
+    lead: { ...leadTo(first, length + 1, front.commands[length]), sinceMs },
   };
 }
 
@@ -69,7 +81,7 @@ function describeLaggard(server: ServerProgress, front: ServerProgress): Sentenc
 }
 
 /**
- * Explains a stall in which no server is behind. We trace the leader's last command to see which step didn't happen:
+ * Explains an entry that no server has applied. We trace the leader's last command to see which step didn't happen:
  * replication, the disk write or the commit.
  */
 function explainStandstill(servers: readonly ServerProgress[], front: ServerProgress, wait: Wait): Lag {

@@ -12,6 +12,8 @@ export type LogRun = FailedRun<RaftSeen>;
 /** A wait has timed out, possibly for a server that needs the entry at `index`. */
 export interface LogStall extends Stall {
   readonly behind?: { readonly node: NodeId; readonly index: number; readonly command: Command | undefined };
+  /** True if no election could have ended the wait. The lack of a leader then explains nothing. */
+  readonly needsNoLeader?: boolean;
 }
 
 /** An entry that a server has applied is missing on another. */

@@ -1,7 +1,19 @@
 import { violations, type PropertyName } from '@lockstep/test-harness/suite';
 
+const NO_SNAPSHOT = {
+  headline: 'no snapshot received',
+  expected: 'a leader discards the entries in its snapshot, and sends it to a follower that needs them',
+};
+
 const PROPERTIES = {
   agreement: { headline: 'no agreement', expected: 'a majority commits and applies each command in time' },
+  'agreement/caught up without a snapshot': NO_SNAPSHOT,
+  'agreement/no snapshot': NO_SNAPSHOT,
+  'agreement/not restored': { headline: 'snapshot not restored' },
+  'agreement/reads pending': { headline: "read doesn't end" },
+  'agreement/reads rejected': { headline: 'read rejected' },
+  'agreement/slow catch-up': { headline: 'slow catch-up' },
+  'agreement/slow commit': { headline: 'slow agreement' },
   'agreement on the term': {
     headline: 'servers disagree on the term',
     expected: 'connected servers settle on one term',
@@ -25,6 +37,11 @@ const PROPERTIES = {
     expected: 'a committed command survives each change of leader',
   },
   'leader election': { headline: 'no leader', expected: 'a connected majority elects a leader in time' },
+  'leader election/no campaign': { headline: 'no election' },
+  'leader election/no second vote': { headline: 'vote not repeated' },
+  'leader election/no step down': { headline: "old leader doesn't step down" },
+  'leader election/still booting': { headline: 'slow boot' },
+  'leader stability/rejected': { headline: 'command rejected' },
   'leader stability': {
     headline: 'needless election',
     expected: 'a leader stays in office while it can reach a majority',
@@ -269,13 +286,14 @@ const ENGLISH = {
   'lease without a bound': "leaseReadIndex() returned index {index}, although clockDriftBound isn't set",
   // Failures that the tests report.
   waited: 'Timed out after {waited} ms waiting for {awaited}. {servers; }',
-  'waited for laggards': '{lag } The test timed out after {waited} ms waiting for {awaited}. {servers; }',
-  behind:
-    '{node} is behind: it has been at index {index} since {at}, while {other} has applied up to index {last}.',
-  'behind from the start':
-    '{node} is behind: it has applied nothing, while {other} has applied up to index {last}.',
-  standstill: 'No connected server has advanced past index {index} since {at}.',
-  'nothing applied': 'No connected server has applied anything.',
+  'waited for laggards': 'Timed out after {waited} ms waiting for {awaited}: {lag } {servers; }',
+  behind: '{node} has been at index {index} since {at}, while {other} has applied up to index {last}.',
+  'behind from the start': '{node} has applied nothing, while {other} has applied up to index {last}.',
+  standstill: 'no connected server has advanced past index {index} since {at}.',
+  'nothing applied': 'no connected server has applied anything.',
+  'not accepted': 'no server accepted the command.',
+  'not running': "{node} isn't running.",
+  'index taken': 'another command was applied at its index, {index}.',
   'accepted more': 'The leader, {node}, has accepted commands up to index {index}.',
   'nobody leads': 'None of them claims to be leader.',
   'restarted at': '{node} restarted at {at}.',
@@ -301,25 +319,58 @@ const ENGLISH = {
   'one server to apply': '1 server to apply {what}',
   'servers to apply': '{count} servers to apply {what}',
   index: 'index {index}',
-  'a leader to accept': 'a leader to accept {command}',
   'to apply': '{node} to apply index {index}',
   'to commit': '{count} of the servers {nodes, } to apply {command}',
   'a leader despite slow services': 'a new leader while the services were still busy with earlier commands',
-  'to boot': '{node} to finish booting while its service was busy (the factory must not wait for apply)',
   'to catch up': '{nodes, } to catch up to index {index}',
-  'to restore': '{node} to deliver its stored snapshot for index {index} after a restart',
-  'reads to settle': 'every readIndex() call on {node} to resolve or reject',
-  'reads to succeed':
-    'the leader {node} to resolve its readIndex() calls; it rejected {count} although nothing had failed',
-  'to go on leading': '{node} to stay leader',
-  'to accept a command':
-    'the old leader {node} to accept a command before it learned that it had been deposed',
-  'to be sent a snapshot': '{node} to receive a snapshot',
+  'one to apply': 'one of {nodes, } to apply index {index}',
+  'a lasting leader': 'a leader that stays in office until all connected servers have applied {command}',
+  'one to succeed': 'one of {nodes, } to become leader of a term after {term}',
   'one to lead': 'one of {nodes, } to become leader',
-  'to give up':
-    '{node} to step down as leader of term {term} after seeing a later term in the replies to its heartbeats',
-  'to campaign': '{node} to start an election, because no heartbeat has reached it since it stepped down',
-  'a quiet term': 'a leader that stays in term {term} while nothing fails',
+  'agreement/caught up without a snapshot': [
+    'The test waited {waited} ms for {node} to receive a snapshot, but {node} caught up to index {index} from log ',
+    'entries alone. {servers; }',
+  ],
+  'agreement/no snapshot':
+    'Timed out after {waited} ms waiting for {node} to receive a snapshot: {lag } {servers; }',
+  'agreement/not restored': [
+    'Timed out after {waited} ms waiting for {node} to deliver its stored snapshot for index {index} after a ',
+    'restart. {servers; }',
+  ],
+  'agreement/reads pending': [
+    'Timed out after {waited} ms waiting for every readIndex() call on {node} to resolve or reject ({count} still ',
+    'pending). {servers; }',
+  ],
+  'agreement/reads rejected':
+    'The leader {node} rejected {count} of its readIndex() calls, although nothing had failed. {servers; }',
+  'agreement/slow catch-up':
+    '{node} caught up to index {index}, but took {took} ms. The limit is {limit} ms. {servers; }',
+  'agreement/slow commit': [
+    'All servers applied {command}, but only after {waited} ms. The limit is {limit} ms, because there was no ',
+    'election. {servers; }',
+  ],
+  'leader election/no campaign': [
+    'Timed out after {waited} ms waiting for {node} to start an election: it sent no request, although no ',
+    'heartbeat has reached it since it stepped down. {servers; }',
+  ],
+  'leader election/no second vote': [
+    "In each of {rounds} rounds, the test dropped a voter's reply and delivered the request again, but the ",
+    "candidate didn't win. A voter must grant its vote again to the same candidate. {servers; }",
+  ],
+  'leader election/no step down': [
+    'Timed out after {waited} ms waiting for {node} to step down as leader of term {term} after seeing a later ',
+    'term in the replies to its heartbeats. {servers; }',
+  ],
+  'leader election/still booting': [
+    'Timed out after {waited} ms waiting for {node} to finish booting while its service was busy. The factory ',
+    'must not wait for apply. {servers; }',
+  ],
+  'leader stability/idle':
+    "{leader} didn't stay the leader of term {term} for {waited} ms, although nothing failed in that time. {servers; }",
+  'leader stability/rejected': 'The leader {node} rejected a command, {why}. {servers; }',
+  'rejected without a fault': 'although nothing had failed',
+  'rejected when cut off': "although it couldn't know yet that it had lost its majority",
+  'rejected often': 'and all {count} attempts to submit it ended that way',
   'election needs a majority/claims': [
     '{node} claims to be the leader of term {term} without a majority: only {count} of {size} servers are reachable. ',
     '{servers; }',

@@ -104,6 +104,12 @@ describe('a cluster without a leader', () => {
     expect(said).not.toContain('index 1');
   });
 
+  it("doesn't open the report of a wait that no election could have ended", () => {
+    const steps = [LEADER, crash('n1', 1_000)];
+    expect(explain(STALL, ...steps)).toContain('elected no leader');
+    expect(explain({ ...STALL, needsNoLeader: true }, ...steps)).not.toContain('elected no leader');
+  });
+
   it('shows each reply beside the request that it answers', () => {
     const calls = [
       ask('n2', 'n1', 5_000, { after: 1 }, 'one'),

@@ -63,6 +63,11 @@ export class ShardRun extends StoreRun {
     return this.groupWith(node) !== undefined && this.groupWith(to) !== undefined;
   }
 
+  /** True if a call goes from one group to another. */
+  isBetweenGroups(call: Sent): boolean {
+    return this.isBetweenGroupServers(call) && this.groupWith(call.node) !== this.groupWith(call.to);
+  }
+
   /** Returns the groups that have owned a shard, in order, each with the configuration that assigned it. */
   ownersOf(shard: number): Assignment[] {
     const assignments: Assignment[] = [];
@@ -79,6 +84,11 @@ export class ShardRun extends StoreRun {
   latestOf(group: Group): Logged | undefined {
     const highestFirst = this.loggedBy(group).sort((a, b) => b.configuration.number - a.configuration.number);
     return highestFirst[0];
+  }
+
+  /** Returns the highest configuration in a group's log. */
+  reachedBy(group: Group): number {
+    return this.latestOf(group)?.configuration.number ?? 0;
   }
 
   /** Returns the entries that a group has applied. Its servers share one log. */

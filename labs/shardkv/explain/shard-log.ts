@@ -28,16 +28,19 @@ export interface Excerpt {
 
 /** True if data contains a key, or has the number of its shard in a field that is named after shards. */
 export function isAboutShard(data: unknown, key: string): boolean {
+  if (configurationIn(data) !== undefined) return false;
+  return hasString(data, key) || namesShard(data, shardOf(key));
+}
+
+/** True if data has a shard's number in a field that is named after shards. */
+export function namesShard(data: unknown, shard: number): boolean {
   // A configuration mentions every shard.
   if (configurationIn(data) !== undefined) return false;
-  if (hasString(data, key)) return true;
-
-  const shard = shardOf(key);
-  const namesShard = (part: unknown, name: string): boolean => {
+  const isShard = (part: unknown, name: string): boolean => {
     if (!/shard/i.test(name)) return false;
     return Array.isArray(part) ? part.includes(shard) : part === shard;
   };
-  return findPart(data, namesShard) !== undefined;
+  return findPart(data, isShard) !== undefined;
 }
 
 /** Returns a group's entries about a key's shard, apart from configurations and single operations. */

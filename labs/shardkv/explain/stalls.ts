@@ -9,6 +9,7 @@ import {
   describeCall,
   describeRestore,
   explainPending,
+  factsOf,
   keysOf,
   leaderAt,
   noteAt,
@@ -23,7 +24,8 @@ import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
 import { configurationIn, ownerName, type Assignment, type ShardRun } from './configurations.ts';
-import { describeShardLog, isAboutShard } from './shard-log.ts';
+import { describeShardLog, isAboutShard, namesShard } from './shard-log.ts';
+import { stuckMove } from './stuck-move.ts';
 import { describeLastTransaction } from './transactions.ts';
 
 type Rows = NonNullable<Finding['evidence']>;
@@ -32,6 +34,8 @@ type Rows = NonNullable<Finding['evidence']>;
 interface GroupState {
   readonly summary?: Sentence;
   readonly rows: Rows;
+  /** The shard whose handover holds up the groups. */
+  readonly stuckShard?: number;
 }
 
 /** Explains one of the operations that the test was waiting for. */
@@ -61,7 +65,12 @@ export function* explainStall(store: ShardRun): Iterable<Finding> {
   }
   const groups = explainGroups(store, operation, key, moves);
   yield { summary: groups.summary ?? requests.summary, evidence: requests.evidence ?? [] };
-  yield { evidence: [...groups.rows, ...describeGroupCalls(store, recentCalls, key), owners] };
+  const { stuckShard = shardOf(key) } = groups;
+  const isKeysShard = stuckShard === shardOf(key);
+  const isAboutIt = (data: unknown): boolean =>
+    isKeysShard ? isAboutShard(data, key) : namesShard(data, stuckShard);
+  const calls = describeGroupCalls(store, recentCalls, stuckShard, isAboutIt);
+  yield { evidence: [...groups.rows, ...calls, isKeysShard && owners] };
 }
 
 /** Prefers an operation whose groups all have a leader. A test may block others on purpose, by stopping a group. */
@@ -109,10 +118,16 @@ function explainGroups(
   const owners = [...new Set(moves.slice(-2).flatMap(({ id }) => store.groupNumbered(id) ?? []))];
   const needed = moves.at(-1)?.number ?? 0;
   // If we find no configuration in a log, the group may just store them in a form that we can't read.
-  const behind = owners.find((group) => reachedBy(store, group) > 0 && reachedBy(store, group) < needed);
+  const behind = owners.find((group) => store.reachedBy(group) > 0 && store.reachedBy(group) < needed);
   if (behind !== undefined) {
-    const values = { key: quote(key), id: behind.id, number: reachedBy(store, behind), needed };
-    return { summary: say('group behind', values), rows: describeSlowestGroups(store, owners, needed) };
+    const rows = describeSlowestGroups(store, owners, needed);
+    const stuck = stuckMove(store, behind);
+    const group = stuck?.group ?? behind;
+    const values = { key: quote(key), id: group.id, number: store.reachedBy(group), needed };
+    if (stuck === undefined) return { summary: say('group behind', values), rows };
+    const { shard, from, to } = stuck.move;
+    const summary = say('group behind a move', { ...values, shard, from: from.id, to: to.id });
+    return { summary, rows, stuckShard: shard };
   }
 
   // If the shard never moved, an earlier transaction may have left the key locked. Later entries are only retries.
@@ -126,16 +141,11 @@ function explainGroups(
   return { rows: [transaction, ...logs] };
 }
 
-/** Returns the highest configuration in a group's log. */
-function reachedBy(store: ShardRun, group: Group): number {
-  return store.latestOf(group)?.configuration.number ?? 0;
-}
-
 /** Groups wait for each other's shards, so the slowest groups hold up the rest, whichever shards they own. */
 function describeSlowestGroups(store: ShardRun, owners: readonly Group[], needed: number): Rows {
   const slowest = store.shardGroups
-    .filter((group) => reachedBy(store, group) < needed)
-    .sort((a, b) => reachedBy(store, a) - reachedBy(store, b))
+    .filter((group) => store.reachedBy(group) < needed)
+    .sort((a, b) => store.reachedBy(a) - store.reachedBy(b))
     .slice(0, 2);
   // A group may be behind because the other owner lost the shard in a restart.
   const otherOwners = owners.filter((group) => !slowest.includes(group));
@@ -170,7 +180,12 @@ function describeLeader(store: ShardRun, group: Group): Rows {
 }
 
 /** Lists the calls that groups keep making to each other, or to a controller that doesn't answer. */
-function describeGroupCalls(store: ShardRun, recentCalls: readonly Sent[], key: string): Rows {
+function describeGroupCalls(
+  store: ShardRun,
+  recentCalls: readonly Sent[],
+  shard: number,
+  isAboutIt: (data: unknown) => boolean,
+): Rows {
   // Groups poll the controller all the time. That is only worth showing if it never answers.
   const isToGroup = ({ to }: Sent): boolean => store.groupWith(to) !== undefined;
   const controllerAnswers = recentCalls.some((call) => !isToGroup(call) && call.returned?.isInTime === true);
@@ -178,12 +193,19 @@ function describeGroupCalls(store: ShardRun, recentCalls: readonly Sent[], key: 
   const outcomes = outcomesOf(store.run, store.toLeaders(relevant));
   if (outcomes.length > 0) return outcomes.slice(0, 2);
 
-  const silence = say('no calls between groups', { at: formatMs(recentMs(store)) });
-  const last = store.calls.findLast(
-    (call) => call.node !== call.to && store.isBetweenGroupServers(call) && isAboutShard(call.value, key),
-  );
+  const betweenGroups = store.calls.filter((call) => store.isBetweenGroups(call));
+  const silence = describeSilence(store, betweenGroups.at(-1));
+  const last = betweenGroups.findLast(({ value }) => isAboutIt(value));
   if (last !== undefined) return [{ at: last, sentence: describeCall(last) }, silence];
   // A shard that never moved needs no calls.
-  const hasMoved = store.ownersOf(shardOf(key)).length > 1;
+  const hasMoved = store.ownersOf(shard).length > 1;
   return hasMoved ? [silence] : [];
+}
+
+/** Says when a group last called another. The record of a long run may have dropped later calls. */
+function describeSilence({ run }: ShardRun, last: Sent | undefined): Sentence | undefined {
+  const hasGap = factsOf(run, 'gap').length > 0;
+  if (last === undefined) return hasGap ? undefined : say('no handover', {});
+  const at = formatMs(last.atMs);
+  return say(hasGap ? 'no recorded calls between groups' : 'no calls between groups', { at });
 }

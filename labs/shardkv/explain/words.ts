@@ -15,6 +15,10 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
     '{node} last got configuration {number} from the controller, but in {latest}, shard {shard} is elsewhere.',
   'group behind':
     'An operation on {key} needs configuration {needed}, but group {id} has reached only configuration {number}.',
+  'group behind a move': [
+    'An operation on {key} needs configuration {needed}, but group {id} is still in configuration {number}, which ',
+    'moves shard {shard} from group {from} to group {to}.',
+  ],
   // The logs.
   skipped:
     "Group {id}'s log has configuration {number} at index {index}, without configuration {previous} before it.",
@@ -37,6 +41,7 @@ export const SHARDKV_EXPLAIN = sentences('shardkv-explain', {
   'last configuration': 'Group {id} applied its last configuration, {number}.',
   'new leader': '{node} became the leader of group {id}, in term {term}.',
   'no calls between groups': 'No group has called another since {at}.',
+  'no recorded calls between groups': 'The last recorded call from one group to another was at {at}.',
   // The controller.
   'configuration changed': 'Configuration {number} changed after {node} had first returned it.',
   'servers differ': '{node} and {other} returned different contents for configuration {number}.',

@@ -42,10 +42,11 @@ export const repeated = defineTest<Cluster>({
       const old = await cluster.checkOneLeader();
       cluster.network.use(twice());
       cluster.crash(old);
+      const crashedMs = cluster.world.now;
       const leader = await cluster.world.until(() => cluster.claimants()[0], {
         withinMs: LEADER_MS,
         everyMs: LOOK_MS,
-        violation: () => cluster.liveness('leader election', 'another leader', cluster.world.now),
+        violation: () => cluster.liveness('leader election', 'another leader', crashedMs),
       });
       cluster.network.use(reliable());
       const from = cluster.world.now;

@@ -1,5 +1,6 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { CATCH_UP_CALLS, COMMAND_MS, LEADER_MS } from '@lockstep/lab-raft/limits';
+import { commandRejected } from '@lockstep/lab-raft/timeouts';
 import { say } from '@lockstep/lab-raft/words';
 import { defineTest } from '@lockstep/test-harness/suite';
 import { COMMAND_CALLS, FAILOVER_CALLS, RETURN_BYTES } from '../shared/limits.ts';
@@ -87,7 +88,7 @@ async function anAbsence(cluster: Cluster): Promise<void> {
 async function commit(cluster: Cluster, leader: string, operation: string): Promise<void> {
   const started = await cluster.start(leader, operation);
   if (started === undefined)
-    return cluster.notLive('leader stability', say('to go on leading', { node: leader }), cluster.world.now);
+    return cluster.world.fail(commandRejected(cluster, leader, say('rejected without a fault', {})));
   await cluster.untilApplied(leader, started.index, { withinMs: LEADER_MS, everyMs: LOOK_MS });
 }
 

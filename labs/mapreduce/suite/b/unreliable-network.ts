@@ -5,6 +5,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
 import type { Watch } from '../../src/watch.ts';
+import { untilTask } from '../../src/until-task.ts';
 import { broken, say } from '../../src/words.ts';
 import {
   LOSSY_JOBS,
@@ -153,7 +154,7 @@ export const newBoot = defineTest<Cluster>({
     const callsBefore = watch.mapCalls;
     cluster.restart('n1');
     cluster.reached('a worker restarted after many tasks');
-    await cluster.world.until(() => watch.mapCalls > callsBefore, {
+    await untilTask(cluster, () => watch.mapCalls > callsBefore, {
       withinMs: PER_FAILURE_MS,
       violation: () =>
         broken('job completion/no task after a restart', { waited: PER_FAILURE_MS }, { kind: 'liveness' }),
@@ -214,7 +215,7 @@ export const lateDuplicates = defineTest<Cluster>({
     cluster.reached('old requests arrived again');
 
     cluster.restart('n3');
-    await cluster.world.until(() => watch.mappers.has('n3'), {
+    await untilTask(cluster, () => watch.mappers.has('n3'), {
       withinMs: SLACK_MS,
       violation: () => {
         const values = { waited: SLACK_MS, running: cluster.progress?.map.running ?? 0 };

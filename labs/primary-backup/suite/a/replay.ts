@@ -3,7 +3,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { INSTRUCTIONS_PER_MS } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
-import { untilAnswered } from '../shared/answered.ts';
+import { unanswered, untilAnswered } from '../shared/answered.ts';
 import { checkCaughtUp } from '../shared/caught-up.ts';
 import { CATCH_UP_MS, FAILOVER_MS, PROMPT_MS } from '../shared/limits.ts';
 
@@ -113,8 +113,7 @@ export const interrupts = defineTest<Cluster>({
     }
     await world.until(() => gauge.answers.size === 40, {
       withinMs: FAILOVER_MS,
-      violation: () =>
-        broken('availability/answered', { count: gauge.answers.size, total: 40 }, { kind: 'liveness' }),
+      violation: () => unanswered(cluster, 40, FAILOVER_MS),
     });
     await checkCaughtUp(cluster);
   },

@@ -2,8 +2,7 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { MAX_WAITING_PACKETS } from '../../src/numbers.ts';
-import { broken } from '../../src/words.ts';
-import { untilAnswered } from '../shared/answered.ts';
+import { unanswered, untilAnswered } from '../shared/answered.ts';
 import { FAILOVER_MS, LAGGING_WORK_MS } from '../shared/limits.ts';
 
 /** A number of packets that fits into the guest and its network card. */
@@ -40,7 +39,7 @@ export const lag = defineTest<Cluster>({
     await world.until(isDone, {
       withinMs: LAGGING_WORK_MS,
       everyMs: 2,
-      violation: () => broken('availability/not done', {}, { kind: 'liveness' }),
+      violation: () => unanswered(cluster, WORKING_PACKETS, LAGGING_WORK_MS),
     });
     world.bound('packets waiting for the guest', most, { atMost: MAX_WAITING_PACKETS });
     cluster.checkNobodyWentLive();

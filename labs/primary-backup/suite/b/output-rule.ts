@@ -2,6 +2,7 @@ import { compose, labrpc, slowDirection } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
+import { untilServed } from '../shared/answered.ts';
 import { FAILOVER_MS, PROMPT_MS } from '../shared/limits.ts';
 
 export const outputRule = defineTest<Cluster>({
@@ -174,10 +175,9 @@ export const ownEntry = defineTest<Cluster>({
     await cluster.slowMachine('n2', SLOWNESS);
     await world.sleep(world.draw.integer(0, 25));
     gauge.send(1, WORK + world.draw.integer(0, 400_000));
-    await world.until(() => gauge.answers.has(1), {
+    await untilServed(cluster, 'availability/live', () => gauge.answers.has(1), {
       withinMs: PROMPT_MS,
       everyMs: 0.1,
-      violation: () => broken('availability/not within a second', {}, { kind: 'liveness' }),
     });
     world.reached('the answer was out when the primary died');
     world.crash('n1');

@@ -2,6 +2,7 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
+import { untilServed } from '../shared/answered.ts';
 import { PROMPT_MS } from '../shared/limits.ts';
 
 /** After this many passes, the guest has written some sectors twice. */
@@ -29,11 +30,12 @@ export const disk = defineTest<Cluster>({
     const { times } = cluster.storage;
     cluster.storage.times = [20, 60];
     const working = world.spawn(() => cluster.disk.pass(1, OVERLAPPING_PASSES + 1));
-    await world.until(() => (world.driver('n1')?.machine.pendingRequests ?? 0) > 0, {
-      withinMs: PROMPT_MS,
-      everyMs: 1,
-      violation: () => broken('disk requests/asks for nothing', {}, { kind: 'liveness' }),
-    });
+    await untilServed(
+      cluster,
+      'disk requests/none',
+      () => (world.driver('n1')?.machine.pendingRequests ?? 0) > 0,
+      { withinMs: PROMPT_MS, everyMs: 1 },
+    );
     await world.sleep(world.draw.integer(2, 15));
     if ((world.driver('n1')?.machine.pendingRequests ?? 0) > 0) world.reached('requests were under way');
     world.crash('n1');
@@ -73,10 +75,9 @@ export const readsPending = defineTest<Cluster>({
     storage.times = SLOW_MS;
     const working = world.spawn(() => disk.pass(1, 1));
     const operations = (): readonly string[] => world.driver('n1')?.machine.pendingOperations ?? [];
-    await world.until(() => operations().includes('read'), {
+    await untilServed(cluster, 'disk requests/no read', () => operations().includes('read'), {
       withinMs: PROMPT_MS,
       everyMs: 1,
-      violation: () => broken('disk requests/reads nothing', {}, { kind: 'liveness' }),
     });
     await world.sleep(world.draw.integer(100, 200));
     if (operations().length > 0 && !operations().includes('write'))

@@ -1,7 +1,7 @@
 import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { broken } from '../../src/words.ts';
+import { untilServed } from '../shared/answered.ts';
 import { IN_DOUBT_MS, PROMPT_MS } from '../shared/limits.ts';
 
 export const inDoubt = defineTest<Cluster>({
@@ -53,10 +53,9 @@ export const firstPacket = defineTest<Cluster>({
   async run(cluster) {
     const { world, kv, network } = cluster;
     const working = world.spawn(() => kv.appendWords(1, 'a', 1));
-    await world.until(() => network.takenBy('n1') > 0, {
+    await untilServed(cluster, 'availability/not taken', () => network.takenBy('n1') > 0, {
       withinMs: PROMPT_MS,
       everyMs: 0.01,
-      violation: () => broken('availability/takes no packets', {}, { kind: 'liveness' }),
     });
     network.cut('n1');
     await world.sleep(world.draw.integer(80, 150));

@@ -3,6 +3,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { SLICE } from '../../src/numbers.ts';
 import { broken } from '../../src/words.ts';
+import { untilServed } from '../shared/answered.ts';
 import { CONFIRMED_MS, MAX_GAP_MS, PROMPT_MS, REDUNDANT_MS } from '../shared/limits.ts';
 import { LINK_BYTES_PER_MS } from '../shared/networks.ts';
 import { copiedTo, failOver, goOnAlone, REPAIR_MS } from '../shared/redundancy.ts';
@@ -115,10 +116,9 @@ export const wholeState = defineTest<Cluster>({
     await world.sleep(world.draw.integer(0, 50));
     const before = cluster.outputsOf('n1');
     const working = world.spawn(() => kv.appendWords(2, 'b', 1));
-    await world.until(() => cluster.outputsOf('n1') > before, {
+    await untilServed(cluster, 'availability/no output', () => cluster.outputsOf('n1') > before, {
       withinMs: PROMPT_MS,
       everyMs: 0.01,
-      violation: () => broken('availability/silent guest', {}, { kind: 'liveness' }),
     });
     cluster.network.cut('n1');
     world.reached('a packet was held up during the copy');
@@ -152,10 +152,9 @@ export const sentWhileCopied = defineTest<Cluster>({
     await untilHalfCopied(cluster);
     const before = cluster.outputsOf('n1');
     const working = world.spawn(() => kv.appendWords(2, 'b', 1));
-    await world.until(() => cluster.outputsOf('n1') > before, {
+    await untilServed(cluster, 'availability/no output', () => cluster.outputsOf('n1') > before, {
       withinMs: PROMPT_MS,
       everyMs: 0.01,
-      violation: () => broken('availability/silent guest', {}, { kind: 'liveness' }),
     });
     cluster.network.cut('n1');
     if (cluster.countOf('n3') <= 0) world.reached('the guest answered during the copy');

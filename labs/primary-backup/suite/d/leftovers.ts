@@ -2,6 +2,7 @@ import { compose, labrpc, limitedBandwidth } from '@lockstep/test-harness/faults
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
+import { untilServed } from '../shared/answered.ts';
 import { isBusy } from '../shared/busy-disk.ts';
 import { BACK_OFF_MS, CONFIRMED_MS, FAILOVER_MS, PROMPT_MS, SLOW_PASS_MS } from '../shared/limits.ts';
 import { LINK_BYTES_PER_MS } from '../shared/networks.ts';
@@ -84,10 +85,9 @@ export const oldResults = defineTest<Cluster>({
     disk.lookMs = 20;
     storage.times = [30, 60];
     const working = world.spawn(() => disk.pass(1, 1));
-    await world.until(() => isBusy(cluster), {
+    await untilServed(cluster, 'disk requests/none', () => isBusy(cluster), {
       withinMs: FAILOVER_MS,
       everyMs: 1,
-      violation: () => broken('disk requests/asks for nothing', {}, { kind: 'liveness' }),
     });
     await world.sleep(20);
     cluster.isolate('n1', 'peers');

@@ -1,5 +1,6 @@
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
+import { untilServed } from './answered.ts';
 import { GIVEN_MS, PROMPT_MS } from './limits.ts';
 
 /** The duration of a disk request in ms. It is longer than most failure timeouts. */
@@ -11,10 +12,9 @@ const GREETINGS = 8;
 /** Waits until the guest has a disk request pending, and checks that it still receives packets. */
 export async function greetBusyGuest(cluster: Cluster): Promise<void> {
   const { world, disk, live } = cluster;
-  await world.until(() => isBusy(cluster), {
+  await untilServed(cluster, 'disk requests/none', () => isBusy(cluster), {
     withinMs: PROMPT_MS,
     everyMs: 1,
-    violation: () => broken('disk requests/asks for nothing', {}, { kind: 'liveness' }),
   });
   const before = cluster.recordedBy(live).packets;
   for (let i = 0; i < GREETINGS; i++) disk.greet();

@@ -19,7 +19,7 @@ export async function goOnAlone(cluster: Cluster): Promise<void> {
   await cluster.world.until(() => cluster.storage.epoch > 1, {
     withinMs: FAILOVER_MS,
     everyMs: 1,
-    violation: () => broken('availability/stands still', {}, { kind: 'liveness' }),
+    violation: () => broken('availability/not alone', { waited: FAILOVER_MS }, { kind: 'liveness' }),
   });
 }
 

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { say } from '../../src/words.ts';
+import { serverFailed } from '../../src/timeouts.ts';
 import { deafen, disturbedElectionMs, steppedDown, waitForSuccessor } from '../shared/elections.ts';
 import { AGREE_MS, MAX_HEARTBEAT_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
@@ -51,6 +51,6 @@ function campaigns(cluster: Cluster, node: NodeId): Promise<boolean> {
   const { calls } = world.counters(node);
   return world.until(() => world.counters(node).calls > calls, {
     withinMs: AGREE_MS,
-    violation: () => cluster.liveness('leader election', say('to campaign', { node }), from),
+    violation: () => serverFailed(cluster, 'leader election/no campaign', { node }, from),
   });
 }

@@ -1,6 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
+import { commandRejected } from '../../src/timeouts.ts';
 import { say } from '../../src/words.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -23,11 +24,7 @@ export const failNoAgree = defineTest<Cluster>({
     cluster.disconnect(...followers);
     const stuck = await cluster.start(leader, '20');
     if (stuck === undefined) {
-      return cluster.notLive(
-        'leader stability',
-        say('to accept a command', { node: leader }),
-        cluster.world.now,
-      );
+      return cluster.world.fail(commandRejected(cluster, leader, say('rejected when cut off', {})));
     }
     cluster.checkNextIndex(stuck, first + 1);
     cluster.reached('a leader in a minority took a command');

@@ -1,6 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
+import { commandRejected } from '../../src/timeouts.ts';
 import { say } from '../../src/words.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -28,11 +29,7 @@ export const followerFailure = defineTest<Cluster>({
     cluster.disconnect(cluster.after(leader, 1), cluster.after(leader, 2));
     const lonely = await cluster.start(leader, '104');
     if (lonely === undefined) {
-      return cluster.notLive(
-        'leader stability',
-        say('to accept a command', { node: leader }),
-        cluster.world.now,
-      );
+      return cluster.world.fail(commandRejected(cluster, leader, say('rejected when cut off', {})));
     }
     cluster.checkNextIndex(lonely, last + 1);
     cluster.reached('a leader without followers took a command');

@@ -3,6 +3,7 @@ import { compose, duplication } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { waitShortly } from '../../src/wait-shortly.ts';
+import { broken } from '../../src/words.ts';
 import { isInTermOf, VOTED_MS } from '../shared/elections.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -37,8 +38,11 @@ export const copiedRequests = defineTest<Cluster>({
       cluster.network.use(reliable());
       cluster.restart(...cluster.servers);
     }
-    const awaited = 'a voter to grant its vote again to the same candidate, after its first reply was lost';
-    if (won === 0) cluster.notLive('leader election', awaited, from);
+    if (won === 0) {
+      const values = { rounds: 2 * COPY_ROUNDS, servers: cluster.reports() };
+      const lead = { kind: 'stall', sinceMs: from, needsNoLeader: true };
+      cluster.world.fail(broken('leader election/no second vote', values, { kind: 'liveness', lead }));
+    }
     cluster.reached('a second answer elected a candidate that had not heard the first');
     await cluster.agree('last', cluster.size, { retry: true });
   },

@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Start } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
+import { notApplied } from '../../src/timeouts.ts';
 import { say } from '../../src/words.ts';
 import { lateReplies, reliable } from '../shared/networks.ts';
 import { HEARD_MS } from '../shared/timing.ts';
@@ -73,9 +74,9 @@ async function agreeOnLarge(cluster: Cluster, expected: number): Promise<void> {
     withinMs: 2 * ELECTION_MS,
     everyMs: 1,
     violation: () =>
-      cluster.liveness(
-        'agreement',
-        say('servers to apply', { count: expected, what: say('index', { index }) }),
+      notApplied(
+        cluster,
+        { what: say('servers to apply', { count: expected, what: say('index', { index }) }), index },
         from,
       ),
   });

@@ -2,6 +2,8 @@ import type { NodeId } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
+import { notApplied } from '../../src/timeouts.ts';
+import { say } from '../../src/words.ts';
 import { AGREE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { REPLICATED_MS } from '../shared/timing.ts';
@@ -49,5 +51,7 @@ async function agreeAmong(cluster: Cluster, asleep: NodeId, round: number): Prom
     cluster.reached('a leader woke up in the term of its successor');
     return;
   }
-  cluster.notLive('agreement', 'the four servers that are awake to agree on a command', from);
+  const needed = cluster.servers.filter((node) => node !== asleep);
+  const what = say('to commit', { count: needed.length, nodes: needed, command: `"meanwhile ${round}"` });
+  cluster.world.fail(notApplied(cluster, { what, index: indexes[0], needed }, from));
 }

@@ -5,7 +5,8 @@ import type { Cluster } from '../../src/cluster.ts';
 import { show } from '../../src/commands.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
 import { SNAPSHOT_INTERVAL } from '../../src/service.ts';
-import { say } from '../../src/words.ts';
+import { waitedSince } from '../../src/timeouts.ts';
+import { broken } from '../../src/words.ts';
 import { awaitLead, HASTY, PATIENT, reboot, recover } from '../shared/faults.ts';
 import { ATTEMPT_MS } from '../shared/limits.ts';
 import { losingLarge, reliable } from '../shared/networks.ts';
@@ -84,12 +85,9 @@ async function agreeAtOnce(cluster: Cluster, operation: string, term: number): P
   await cluster.agree(operation, cluster.size, { retry: true });
   if (cluster.world.now - from <= ATTEMPT_MS || cluster.servers.some((node) => cluster.termOf(node) > term))
     return;
-  cluster.notLive(
-    'agreement',
-    say('servers to apply', { count: cluster.size, what: show(operation) }),
-    from,
-    [],
-  );
+  const values = { ...waitedSince(cluster, from), command: show(operation), limit: ATTEMPT_MS };
+  const lead = { kind: 'stall', sinceMs: from };
+  cluster.world.fail(broken('agreement/slow commit', values, { kind: 'liveness', lead }));
 }
 
 /** Returns the term of the leader that retried. */

@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
 import type { ServiceSettings } from '../../src/service.ts';
+import { serverFailed } from '../../src/timeouts.ts';
 import { say } from '../../src/words.ts';
 import { LEADER_MS, PATIENCE_MS } from './limits.ts';
 
@@ -31,7 +32,7 @@ export function waitForSuccessor(
     () => cluster.claimants().find((node) => nodes.includes(node) && cluster.termOf(node) > term),
     {
       withinMs,
-      violation: () => cluster.liveness('leader election', say('one to lead', { nodes }), from),
+      violation: () => cluster.liveness('leader election', say('one to succeed', { nodes, term }), from),
     },
   );
 }
@@ -39,10 +40,12 @@ export function waitForSuccessor(
 /** Waits for a leader to step down from this term, and fails the run if it doesn't. */
 export function steppedDown(cluster: Cluster, old: NodeId, term: number): Promise<boolean> {
   const from = cluster.world.now;
-  const awaited = say('to give up', { node: old, term });
   return cluster.world.until(
     () => cluster.world.driver(old)?.status.isLeader !== true || cluster.termOf(old) > term,
-    { withinMs: LEADER_MS, violation: () => cluster.liveness('leader election', awaited, from) },
+    {
+      withinMs: LEADER_MS,
+      violation: () => serverFailed(cluster, 'leader election/no step down', { node: old, term }, from),
+    },
   );
 }
 

@@ -1,6 +1,7 @@
 import type { TestDefinition } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
+import { commandRejected } from '../../src/timeouts.ts';
 import { say } from '../../src/words.ts';
 import { COMMAND_MS } from './limits.ts';
 import { reliable } from './networks.ts';
@@ -20,7 +21,7 @@ export const oneByOne: Omit<TestDefinition<Cluster, undefined>, 'id' | 'title' |
     for (let i = 0; i < PROMPT_COMMANDS; i++) {
       const started = await cluster.start(leader, `${i}`);
       if (started === undefined)
-        return cluster.notLive('leader stability', say('to go on leading', { node: leader }), from);
+        return world.fail(commandRejected(cluster, leader, say('rejected without a fault', {})));
       await cluster.untilApplied(leader, started.index, { withinMs: ELECTION_MS, everyMs: 1 });
     }
     cluster.reached('fifty commands were applied one after the other');

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
 import { hasRestored } from '../../src/service.ts';
-import { say } from '../../src/words.ts';
+import { noSnapshot } from '../../src/timeouts.ts';
 import { echoing, reliable } from './networks.ts';
 
 /** More entries than a server can keep within the bound on Raft's state. */
@@ -24,8 +24,7 @@ export async function sendSnapshot(cluster: Cluster, behind: NodeId, echoMs: num
   const from = world.now;
   await world.until(() => (world.driver(behind)?.service.installed ?? 0) > 0, {
     withinMs: INSTALLED_MS,
-    violation: () =>
-      cluster.liveness('agreement', say('to be sent a snapshot', { node: behind }), from, [behind]),
+    violation: () => noSnapshot(cluster, behind, from),
   });
   network.use(reliable());
   return from;
@@ -45,7 +44,7 @@ export async function demandSnapshot(cluster: Cluster): Promise<void> {
   const from = cluster.world.now;
   await cluster.agree('caught up');
   if (!hasRestoredSnapshot(cluster))
-    cluster.notLive('snapshot kept', say('to be sent a snapshot', { node: behind }), from);
+    cluster.world.fail({ ...noSnapshot(cluster, behind, from), property: 'snapshot kept' });
 }
 
 /** Starts a series of commands and waits until `expected` servers have applied them. */

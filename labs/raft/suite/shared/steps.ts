@@ -2,6 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { promptDisk } from '@lockstep/test-harness/faults';
 import type { Cluster, Start } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
+import { notApplied } from '../../src/timeouts.ts';
 import { say } from '../../src/words.ts';
 import { ATTEMPT_MS } from './limits.ts';
 
@@ -28,14 +29,13 @@ export async function appliedUnlessElection(
   const from = world.now;
   const isApplied = (): boolean => cluster.appliedBy(index).some((node) => nodes.includes(node));
   const isExcused = (): boolean => world.now - from > withinMs - everyMs && isSuperseded(cluster, started);
-  const [node, other] = nodes;
   await world.until(() => isApplied() || isExcused(), {
     withinMs,
     everyMs,
-    violation: () =>
-      node === undefined || other !== undefined
-        ? cluster.liveness('agreement', 'a leader and one follower to commit a command', from)
-        : cluster.liveness('agreement', say('to apply', { node, index }), from, nodes),
+    violation: () => {
+      const what = nodes.length > 1 ? say('one to apply', { nodes, index }) : undefined;
+      return notApplied(cluster, { what, index, needed: nodes }, from);
+    },
   });
   return isApplied();
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster, Start } from '../../src/cluster.ts';
 import type { ServiceSettings } from '../../src/service.ts';
-import { say } from '../../src/words.ts';
+import { serverFailed } from '../../src/timeouts.ts';
 import {
   BURST_CALLS,
   CATCH_UP_BYTES,
@@ -72,8 +72,10 @@ export async function checkBurst(cluster: Cluster, burst: Burst): Promise<void> 
   const { applyMs = 0 } = world.settings as ServiceSettings;
   // The wait above polls less and less often, so it may have ended long after the last command was applied.
   const appliedAtMs = world.driver(follower)?.appliedAtMs ?? world.now;
-  if (appliedAtMs - from > CATCH_UP_MS + applyMs * index)
-    cluster.notLive('agreement', say('to apply', { node: follower, index }), from, [follower]);
+  const limit = CATCH_UP_MS + applyMs * index;
+  if (appliedAtMs - from <= limit) return;
+  const values = { node: follower, index, took: Math.ceil(appliedAtMs - from), limit };
+  world.fail(serverFailed(cluster, 'agreement/slow catch-up', values, from));
 }
 
 async function beginToMiss(

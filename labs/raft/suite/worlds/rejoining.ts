@@ -4,6 +4,7 @@ import type { Cluster, Start } from '../../src/cluster.ts';
 import { ELECTION_MS, NO_LEADER_PAUSE_MS } from '../../src/numbers.ts';
 import type { ServiceSettings } from '../../src/service.ts';
 import { waitShortly } from '../../src/wait-shortly.ts';
+import { notApplied } from '../../src/timeouts.ts';
 import { say } from '../../src/words.ts';
 import { disturbedElectionMs, steppedDown } from '../shared/elections.ts';
 import { recover } from '../shared/faults.ts';
@@ -70,7 +71,7 @@ async function agreeAmong(cluster: Cluster, nodes: readonly NodeId[]): Promise<v
   }
   // If no leader lasts until its next heartbeat, followers learn of each commit only from the next leader.
   if (starts.some(isApplied)) return;
-  if (starts.length === 0) cluster.notLive('agreement', say('one to lead', { nodes }), from, []);
-  const awaited = say('to commit', { count: nodes.length, nodes, command: `"${operation}"` });
-  cluster.notLive('agreement', awaited, from, nodes);
+  if (starts.length === 0) cluster.notLive('leader election', say('one to lead', { nodes }), from);
+  const what = say('to commit', { count: nodes.length, nodes, command: `"${operation}"` });
+  world.fail(notApplied(cluster, { what, index: starts.at(-1)?.index, needed: nodes }, from));
 }

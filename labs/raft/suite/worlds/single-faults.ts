@@ -7,6 +7,7 @@ import type { Cluster, Start } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
 import { snapshotting } from '../../src/payloads.ts';
 import { SNAPSHOT_INTERVAL } from '../../src/service.ts';
+import { notApplied } from '../../src/timeouts.ts';
 import { say } from '../../src/words.ts';
 import {
   AGREE_MS,
@@ -56,7 +57,7 @@ async function commit(cluster: Cluster, operation: string): Promise<Start> {
     if (started !== undefined && (await appliedByAll(cluster, started))) return started;
     await cluster.sleep(WRITE_MS);
   }
-  return cluster.notLive('leader stability', 'a leader', from);
+  return cluster.notLive('leader stability', say('a lasting leader', { command: `"${operation}"` }), from);
 }
 
 /** Demands that every reachable server applies a command without further help, unless its term ends. */
@@ -67,10 +68,7 @@ async function appliedByAll(cluster: Cluster, started: Start): Promise<boolean> 
   await cluster.world.until(() => lagging().length === 0 || isLost(), {
     withinMs: AGREE_MS,
     everyMs: WRITE_MS,
-    violation: () => {
-      const [node = started.node] = lagging();
-      return cluster.liveness('agreement', say('to apply', { node, index: started.index }), from, lagging());
-    },
+    violation: () => notApplied(cluster, { index: started.index, needed: lagging() }, from),
   });
   return lagging().length === 0;
 }

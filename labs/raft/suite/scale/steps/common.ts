@@ -1,8 +1,8 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/sentences';
 import type { Cluster, Start } from '../../../src/cluster.ts';
 import { EVERY_TYPE, STARTS_ANOTHER } from '../../../src/payloads.ts';
 import type { BootSettings, ServiceSettings } from '../../../src/service.ts';
+import { notApplied, serverFailed } from '../../../src/timeouts.ts';
 import { say } from '../../../src/words.ts';
 import { AGREE_MS } from '../../shared/limits.ts';
 import { PLAIN } from '../../shared/steps.ts';
@@ -29,16 +29,23 @@ export async function poll(
   return true;
 }
 
-/** Like {@link poll}, but fails the run if the time runs out. For `needed`, see `Cluster.liveness`. */
-export async function expectWithin(
+/** Polls until all of `needed` have applied `index`, and fails the run if the time runs out. */
+export async function expectApplied(
   cluster: Cluster,
-  withinMs: number,
-  awaited: Sentence,
   needed: readonly NodeId[],
-  isMet: () => boolean | Promise<boolean>,
+  index: number,
+  withinMs: number,
+  meanwhile?: () => Promise<void>,
 ): Promise<void> {
   const from = cluster.world.now;
-  if (!(await poll(cluster, withinMs, isMet))) cluster.notLive('agreement', awaited, from, needed);
+  const isApplied = async (): Promise<boolean> => {
+    await meanwhile?.();
+    const applied = cluster.appliedBy(index);
+    return needed.every((node) => applied.includes(node));
+  };
+  if (await poll(cluster, withinMs, isApplied)) return;
+  const what = say('to catch up', { nodes: needed, index });
+  cluster.world.fail(notApplied(cluster, { what, index, needed }, from));
 }
 
 /** What {@link commit} waits for. */
@@ -81,9 +88,11 @@ export async function commit(
   };
   await poll(cluster, withinMs, offer, everyMs);
   const applied = starts.find(isApplied);
-  const awaited = say('to commit', { count: by, nodes: among, command: `"${operation}"` });
-  if (applied === undefined)
-    return cluster.notLive('agreement', awaited, from, by === among.length ? among : undefined);
+  if (applied === undefined) {
+    const what = say('to commit', { count: by, nodes: among, command: `"${operation}"` });
+    const needed = by === among.length ? among : undefined;
+    return world.fail(notApplied(cluster, { what, index: starts.at(-1)?.index, needed }, from));
+  }
   const { omitsOnLeader = false } = world.settings as ServiceSettings;
   if (!omitsOnLeader && leads(cluster, applied)) cluster.checkOnLeaderCalled(applied.node);
   return applied;
@@ -164,7 +173,7 @@ export async function restartStalled(cluster: Cluster, nodes: readonly NodeId[])
   cluster.restart(...nodes);
   for (const node of nodes) {
     if (!(await poll(cluster, AGREE_MS, () => cluster.world.driver(node) !== undefined)))
-      cluster.notLive('leader election', say('to boot', { node }), from);
+      cluster.world.fail(serverFailed(cluster, 'leader election/still booting', { node }, from));
   }
   atBoot(cluster).stalled = [];
 }

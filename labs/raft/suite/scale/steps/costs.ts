@@ -4,6 +4,7 @@ import type { Cluster, Start } from '../../../src/cluster.ts';
 import { ELECTION_MS } from '../../../src/numbers.ts';
 import { snapshotting } from '../../../src/payloads.ts';
 import type { ServiceSettings } from '../../../src/service.ts';
+import { leaderLost, serverFailed } from '../../../src/timeouts.ts';
 import { say } from '../../../src/words.ts';
 import {
   AGREE_MS,
@@ -22,7 +23,7 @@ import {
   STATE_BYTES,
 } from '../../shared/limits.ts';
 import { counting, reliable } from '../../shared/networks.ts';
-import { commit, expectWithin, leads, poll, powerCycleStalled } from './common.ts';
+import { commit, expectApplied, leads, poll, powerCycleStalled } from './common.ts';
 import { hasTraffic, pass } from './traffic.ts';
 
 /* The handout's cost limits, scaled to the size of the cluster and to the work that a test asks for. */
@@ -114,8 +115,7 @@ export async function checkIdle(cluster: Cluster, ms = ELECTION_MS, by = cluster
   await awaitReads(cluster, last.node, ms + READ_MS);
   const spent = meter(cluster);
   await cluster.sleep(Math.max(ms, ELECTION_MS));
-  if (!leads(cluster, last))
-    cluster.notLive('leader stability', say('a quiet term', { term: last.term }), from);
+  if (!leads(cluster, last)) world.fail(leaderLost(cluster, last, from));
   const idle = spent();
   boundIdle(cluster, idle);
   world.bound('bytes in all messages', idle.bytes, {
@@ -187,10 +187,11 @@ export async function watchCommands(cluster: Cluster): Promise<CheckCommands> {
 export async function awaitReads(cluster: Cluster, node: NodeId, withinMs = READ_MS): Promise<void> {
   const { world } = cluster;
   const from = world.now;
-  await world.until(() => (world.driver(node)?.reader.pending ?? 0) === 0, {
+  const pending = (): number => world.driver(node)?.reader.pending ?? 0;
+  await world.until(() => pending() === 0, {
     withinMs,
     everyMs: 10,
-    violation: () => cluster.liveness('agreement', say('reads to settle', { node }), from, []),
+    violation: () => serverFailed(cluster, 'agreement/reads pending', { node, count: pending() }, from),
   });
 }
 
@@ -256,8 +257,7 @@ export async function returnCheaply(
   const spent = meter(cluster);
   cluster.restart(node);
   world.resume(node);
-  const hasApplied = (): boolean => cluster.appliedBy(index).includes(node);
-  await expectWithin(cluster, withinMs, say('to apply', { node, index }), [node], hasApplied);
+  await expectApplied(cluster, [node], index, withinMs);
   network.use(reliable());
   if ((how === 'down' && !keepsLog) || !leads(cluster, last)) return;
   // For Paxos and Zab, count only the bytes that the server receives. In those papers, a server sends its whole log
@@ -310,10 +310,11 @@ export async function checkCompacted(cluster: Cluster): Promise<void> {
   const { servers } = cluster;
   const index = await boundDiskUse(cluster);
   await powerCycleStalled(cluster, AGREE_MS, async () => {
-    for (const node of servers)
-      await expectWithin(cluster, 2 * ELECTION_MS, say('to restore', { node, index }), [], () =>
-        hasSnapshot(cluster, node, index),
-      );
+    for (const node of servers) {
+      const from = cluster.world.now;
+      if (!(await poll(cluster, 2 * ELECTION_MS, () => hasSnapshot(cluster, node, index))))
+        cluster.world.fail(serverFailed(cluster, 'agreement/not restored', { node, index }, from));
+    }
   });
   await commit(cluster, 'restored');
 }

@@ -4,7 +4,7 @@ import { noteScales } from '@lockstep/test-harness/services';
 import type { Cluster, Start } from '../../../src/cluster.ts';
 import { ELECTION_MS } from '../../../src/numbers.ts';
 import { carrying, snapshotting } from '../../../src/payloads.ts';
-import { say } from '../../../src/words.ts';
+import { leaderLost, notApplied } from '../../../src/timeouts.ts';
 import { recover } from '../../shared/faults.ts';
 import {
   AGREE_MS,
@@ -105,8 +105,7 @@ async function absence(cluster: Cluster, plan: OutagePlan, checkCommands: CheckC
   await pass(cluster, Math.min(absenceMs, AGREE_MS));
   const [from, isSettled] = [world.now, how === 'down' && leads(cluster, first)];
   if (absenceMs > AGREE_MS) await cluster.sleep(absenceMs - AGREE_MS);
-  if (isSettled && !leads(cluster, first))
-    cluster.notLive('leader stability', say('a quiet term', { term: first.term }), from);
+  if (isSettled && !leads(cluster, first)) world.fail(leaderLost(cluster, first, from));
   if (how === 'disconnected') boundElections(cluster, spent());
   else if (absenceMs >= SECOND && leads(cluster, first)) boundIdle(cluster, spent());
   await commit(cluster, 'also missed', { among: majority });
@@ -346,7 +345,7 @@ async function restarts(cluster: Cluster, plan: OutagePlan): Promise<void> {
     const isApplied = (): boolean => cluster.appliedBy(index).includes(follower);
     if (!(await poll(cluster, 5 * ELECTION_MS, isApplied))) {
       if (!isSuperseded(cluster, last))
-        cluster.notLive('agreement', say('to apply', { node: follower, index }), from, [follower]);
+        cluster.world.fail(notApplied(cluster, { index, needed: [follower] }, from));
       // The follower started an election as it booted. The new leader needs a new command to commit the old one.
       last = await commit(cluster, 'after an election');
       continue;

@@ -2,6 +2,7 @@ import { compose } from '@lockstep/test-harness/faults';
 import { cut, noteScales } from '@lockstep/test-harness/services';
 import type { Cluster, Start } from '../../../src/cluster.ts';
 import { ELECTION_MS } from '../../../src/numbers.ts';
+import { serverFailed } from '../../../src/timeouts.ts';
 import { say } from '../../../src/words.ts';
 import { recover } from '../../shared/faults.ts';
 import { PATIENCE_MS } from '../../shared/limits.ts';
@@ -51,7 +52,7 @@ export async function readCheaply(cluster: Cluster, requests: number): Promise<v
   }
   if (!leads(cluster, first)) return;
   const count = reader.rejected - rejectedBefore;
-  if (count > 0) cluster.notLive('agreement', say('reads to succeed', { node, count }), from, []);
+  if (count > 0) cluster.world.fail(serverFailed(cluster, 'agreement/reads rejected', { node, count }, from));
   const { calls, diskWrites, seconds } = spent();
   world.bound('calls for reads', calls, {
     atMost: readCosts(cluster, requests + BURSTS).calls + heartbeats(cluster, seconds).calls,
@@ -93,7 +94,7 @@ export async function readSlowly(cluster: Cluster, last: Start): Promise<void> {
   await read(cluster, node);
   await awaitReads(cluster, node, PATIENCE_MS);
   if (reader.rejected > rejectedBefore && leads(cluster, last))
-    cluster.notLive('agreement', say('reads to succeed', { node, count: 1 }), from, []);
+    cluster.world.fail(serverFailed(cluster, 'agreement/reads rejected', { node, count: 1 }, from));
 }
 
 /** The delays of the last replies to the old leader. Some arrive after its successor has committed a command. */

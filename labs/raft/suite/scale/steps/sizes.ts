@@ -12,7 +12,6 @@ import {
   snapshottingLate,
 } from '../../../src/payloads.ts';
 import type { ServiceSettings } from '../../../src/service.ts';
-import { say } from '../../../src/words.ts';
 import { reboot, recover } from '../../shared/faults.ts';
 import { AGREE_MS, PIECE_BYTES } from '../../shared/limits.ts';
 import { reliable, unreliable } from '../../shared/networks.ts';
@@ -21,7 +20,7 @@ import type { SizePlan } from '../plan.ts';
 import {
   commit,
   electWhileBehind,
-  expectWithin,
+  expectApplied,
   leads,
   poll,
   powerCycle,
@@ -277,13 +276,7 @@ class SizeSteps {
     withinMs: number,
     meanwhile?: () => Promise<void>,
   ): Promise<void> {
-    const cluster = this.#cluster;
-    const awaited = say('to catch up', { nodes, index });
-    return expectWithin(cluster, withinMs, awaited, nodes, async () => {
-      await meanwhile?.();
-      const applied = cluster.appliedBy(index);
-      return nodes.every((node) => applied.includes(node));
-    });
+    return expectApplied(this.#cluster, nodes, index, withinMs, meanwhile);
   }
 
   async #returnQuietly(minority: NodeId[], first: Start, last: Start, bytes: number): Promise<void> {

@@ -82,7 +82,7 @@ export const DYNAMO: Translation<typeof ENGLISH> = {
     '{node} 连得上的服务器已重新达到法定人数，但它没有在 {limit} ms 内回复积压的请求。',
   'availability/alone':
     '{node} 没有在 {limit} ms 内响应 {what}。法定人数是 1，所以即使连不上任何其他服务器，{node} 也必须回复。',
-  'boot/late': '最后一次故障已过去 {waited} ms，仍有服务器没有启动完毕。',
+  'boot/late': '等待了 {waited} ms，{servers、} 仍未完成启动。',
   'availability/no answer':
     '{node} 没有在 {limit} ms 内响应 {what}。当时它连得上的服务器（包括自己）已达到法定人数。',
   lacks: 'dynamo.ts 的工厂函数返回的对象没有 {method}() 方法',

@@ -49,12 +49,14 @@ export const MAPREDUCE: Translation<typeof ENGLISH> = {
     '应用程序每次执行都抛出异常，作业应当失败并说明原因。实际状态是 "{state}"，原因是 "{failure}"。',
   'job completion/failed': '协调者报告作业失败（{failure}），但这个作业应当成功。',
   'job completion/late': '过了 {waited} ms，作业仍未结束。{progress}',
+  'job completion/too many attempts':
+    '各任务一共尝试了 {attempts} 次，作业仍未结束，测试不再等待。{progress}',
   'job completion/never': '等待了 {waited} ms 仍未出现：{what}。{progress}',
   'job completion/idle task withheld':
     'n3 已启动 {waited} ms，仍没有领到任务，而有一个 map 任务无人执行。只有 n2 在忙，progress() 报告 map.running = {running}。不能给重复的请求分配任务。',
   'job completion/no task after a restart':
     'n1 在 {waited} ms 前重启，此后没有开始任何任务。新一次启动的请求不是上次启动的重复消息。',
-  'job completion/lines': 'in/0 共 {total} 行，只对其中 {count} 行调用了 map',
+  'job completion/lines': '过了 {waited} ms，in/0 共 {total} 行，只对其中 {count} 行调用了 map',
   'worker exit/late': '作业已结束 {waited} ms，这些 worker 还没有退出：{workers、}。',
   'undone/boot': '协调者仍未启动完成',
   'undone/job': '作业仍未结束：{phases；}',

@@ -28,10 +28,6 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'to commit': '{nodes、} 中有 {count} 台服务器应用 {command}',
   'a leader despite slow services': '集群在上层服务仍忙于处理旧命令时选出新领导者',
   'to catch up': '{nodes、} 追赶到索引 {index}',
-  'to boot': '{node} 在上层服务忙碌时完成启动（工厂函数不能等待 apply）',
-  'to restore': '{node} 重启后交付已保存的快照（索引 {index}）',
-  'reads to settle': '{node} 上的每个 readIndex() 调用都有结果（成功或被拒绝）',
-  'reads to succeed': '领导者 {node} 在没有故障时完成所有 readIndex() 调用（已有 {count} 个失败）',
   'contract/no onLeader': '{node} 自称任期 {term} 的领导者，却没有为该任期调用 options.onLeader',
   'contract/gap':
     '在任期 {term} 的领导者 {node} 上，start() 上一次返回索引 {last}，这次却为 {command} 返回了索引 {index}。要么这个索引有误，要么 Raft 自行添加了条目，这是不允许的。',
@@ -158,11 +154,14 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'answer of status': 'status() 返回了 {answer}；应为一个整数和一个布尔值',
   'answer of status, with a hint': 'status() 返回了 {answer}；应为一个整数、一个布尔值和一台服务器的 id',
   waited: '等待了 {waited} ms 仍未等到：{awaited}。{servers；}',
-  'waited for laggards': '{lag}测试等待了 {waited} ms 仍未等到：{awaited}。{servers；}',
-  behind: '{node} 落后了：它从 {at} 起一直停在索引 {index}，而 {other} 已应用到索引 {last}。',
-  'behind from the start': '{node} 落后了：它还没有应用任何命令，而 {other} 已应用到索引 {last}。',
+  'waited for laggards': '等待了 {waited} ms 仍未等到：{awaited}。{lag}{servers；}',
+  behind: '{node} 从 {at} 起一直停在索引 {index}，而 {other} 已应用到索引 {last}。',
+  'behind from the start': '{node} 还没有应用任何命令，而 {other} 已应用到索引 {last}。',
   standstill: '从 {at} 起，连得上的服务器都没有应用索引 {index} 之后的命令。',
   'nothing applied': '连得上的服务器都还没有应用任何命令。',
+  'not accepted': '没有服务器接受这条命令。',
+  'not running': '{node} 没有在运行。',
+  'index taken': '它所在的索引 {index} 上应用的是另一条命令。',
   'accepted more': '领导者 {node} 接受的命令已经到了索引 {index}。',
   'nobody leads': '这些服务器中没有领导者。',
   'restarted at': '{node} 在 {at} 重启过。',
@@ -186,15 +185,37 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'one server to apply': ' 1 台服务器应用 {what}',
   'servers to apply': ' {count} 台服务器应用 {what}',
   index: '索引 {index}',
-  'a leader to accept': '有领导者接受 {command}',
   'to apply': ' {node} 应用索引 {index}',
-  'to go on leading': '{node} 继续担任领导者',
-  'to accept a command': '{node} 在得知自己下台之前接受命令',
-  'to be sent a snapshot': '{node} 收到快照',
+  'one to apply': '{nodes、} 之一应用索引 {index}',
+  'a lasting leader': '一个在所有连得上的服务器应用 {command} 之前不下台的领导者',
+  'one to succeed': '{nodes、} 之一成为任期 {term} 之后的领导者',
   'one to lead': '{nodes、} 之一成为领导者',
-  'to give up': '{node} 从心跳的回复中得知更大的任期后，不再担任任期 {term} 的领导者',
-  'to campaign': '{node} 发起选举（它退位后没有收到过心跳）',
-  'a quiet term': '领导者在没有故障时一直保持任期 {term}',
+  'agreement/caught up without a snapshot':
+    '测试等待 {node} 收到快照，等了 {waited} ms，但 {node} 只靠日志条目就追赶到了索引 {index}。{servers；}',
+  'agreement/no snapshot': '等待了 {waited} ms，{node} 仍未收到快照：{lag}{servers；}',
+  'agreement/not restored':
+    '等待了 {waited} ms，重启后的 {node} 仍未交付已保存的快照（索引 {index}）。{servers；}',
+  'agreement/reads pending':
+    '等待了 {waited} ms，{node} 上仍有 {count} 个 readIndex() 调用没有结果（既未成功，也未被拒绝）。{servers；}',
+  'agreement/reads rejected':
+    '没有发生任何故障，领导者 {node} 却拒绝了 {count} 个 readIndex() 调用。{servers；}',
+  'agreement/slow catch-up': '{node} 追赶到了索引 {index}，但用了 {took} ms，上限是 {limit} ms。{servers；}',
+  'agreement/slow commit':
+    '所有服务器都应用了 {command}，但用了 {waited} ms。期间没有选举，所以上限是 {limit} ms。{servers；}',
+  'leader election/no campaign':
+    '等待了 {waited} ms，{node} 仍未发起选举：它退位后没有收到过心跳，却没有发出任何请求。{servers；}',
+  'leader election/no second vote':
+    '测试在 {rounds} 轮中都丢弃了投票者的回复并再次送达请求，但候选人一次也没有当选。投票者必须再次把票投给同一个候选人。{servers；}',
+  'leader election/no step down':
+    '等待了 {waited} ms，{node} 仍是任期 {term} 的领导者。它从心跳的回复中得知更大的任期后就应当退位。{servers；}',
+  'leader election/still booting':
+    '等待了 {waited} ms，{node} 在上层服务忙碌时仍未完成启动。工厂函数不能等待 apply。{servers；}',
+  'leader stability/idle':
+    '这 {waited} ms 内没有发生故障，{leader} 却没能一直担任任期 {term} 的领导者。{servers；}',
+  'leader stability/rejected': '领导者 {node} 拒绝了一条命令，{why}。{servers；}',
+  'rejected without a fault': '而此前没有发生任何故障',
+  'rejected when cut off': '而它此时还不可能知道自己已失去多数派',
+  'rejected often': '而且 {count} 次尝试中的领导者都是如此',
   'election needs a majority/claims':
     '{node} 自称任期 {term} 的领导者，却得不到多数派支持：{size} 台服务器中只有 {count} 台能连上。{servers；}',
   'election needs a majority/of four': '{node} 自称任期 {term} 的领导者，但四台服务器中它只能连上另外一台',

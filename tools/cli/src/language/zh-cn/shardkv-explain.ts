@@ -19,6 +19,9 @@ export const SHARDKV_EXPLAIN: Translation<typeof ENGLISH> = {
   'old configuration':
     '{node} 最后从控制器得到的是配置 {number}，但配置 {latest} 已把分片 {shard} 放在别处。',
   'group behind': '对 {key} 的操作需要配置 {needed}，但组 {id} 只到达了配置 {number}。',
+  'group behind a move':
+    '对 {key} 的操作需要配置 {needed}，但组 {id} 仍停在配置 {number}，该配置把分片 {shard} 从组 {from} 移到组 {to}。',
+  'no recorded calls between groups': '记录中最后一次组间调用发生在 {at}。',
   'went back': '组 {id} 的日志在配置 {next} 之后，又在索引 {index} 处出现了配置 {number}。',
   logged: '组 {id} 应用了索引 {index}：{what}。',
   'assigns shard': '配置 {number}，它把分片 {shard} 分配给{owner}',
