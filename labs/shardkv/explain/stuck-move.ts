@@ -1,4 +1,4 @@
-/* Finds the handover that keeps a group in an old configuration. It's often not that of the key which a client wants. */
+/* Finds the handover that keeps a group in an old configuration. It's often for another shard than the client's. */
 import type { Group } from '../src/settings.ts';
 import type { ShardRun } from './configurations.ts';
 import { namesShard } from './shard-log.ts';
