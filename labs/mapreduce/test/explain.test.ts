@@ -139,8 +139,9 @@ describe("the report on a job that doesn't end", () => {
 
   it("doesn't call the job stuck if the test only waited for a worker to get a task", () => {
     const lead = { kind: 'stall', sinceMs: 0 };
-    expect(half().report('job completion', { lead })).toContain('The job is stuck');
-    expect(half().report('job completion', { lead: { ...lead, isForTask: true } })).not.toContain('stuck');
+    const run = half().wait(5_000);
+    expect(run.report('job completion', { lead })).toContain('The job is stuck');
+    expect(run.report('job completion', { lead: { ...lead, isForTask: true } })).not.toContain('stuck');
   });
 
   it.each<[cause: string, run: RecordedJob, report: RegExp]>([

@@ -354,8 +354,8 @@ const ENGLISH = {
     'heartbeat has reached it since it stepped down. {servers; }',
   ],
   'leader election/no second vote': [
-    "In each of {rounds} rounds, the test dropped a voter's reply and delivered the request again, but the ",
-    "candidate didn't win. A voter must grant its vote again to the same candidate. {servers; }",
+    "In {rounds} rounds, no candidate won after the test had dropped a voter's reply and delivered the request ",
+    'again. A voter must grant its vote again to the same candidate. {servers; }',
   ],
   'leader election/no step down': [
     'Timed out after {waited} ms waiting for {node} to step down as leader of term {term} after seeing a later ',

@@ -205,7 +205,7 @@ export const RAFT: Translation<typeof ENGLISH> = {
   'leader election/no campaign':
     '等待了 {waited} ms，{node} 仍未发起选举：它退位后没有收到过心跳，却没有发出任何请求。{servers；}',
   'leader election/no second vote':
-    '测试在 {rounds} 轮中都丢弃了投票者的回复并再次送达请求，但候选人一次也没有当选。投票者必须再次把票投给同一个候选人。{servers；}',
+    '测试丢弃投票者的回复并再次送达请求，试了 {rounds} 轮，候选人一次也没有当选。投票者必须再次把票投给同一个候选人。{servers；}',
   'leader election/no step down':
     '等待了 {waited} ms，{node} 仍是任期 {term} 的领导者。它从心跳的回复中得知更大的任期后就应当退位。{servers；}',
   'leader election/still booting':
