@@ -65,9 +65,9 @@ function fromContract(run: LogRun): Finding[] {
   const specific = [laggard, lostEntry, rivals, needlessElection, staleRead];
   const findings = specific.flatMap((explainer) => explainer(run));
   if (findings.length === 0) {
-    // A stall that has no length is a failure in which nothing was stuck.
+    // If a stall has no length, nothing was stuck. The empty finding keeps the harness from listing the calls too.
     const isStuck = leadOf<LogStall>(run, 'stall')?.sinceMs !== run.endMs;
-    findings.push(...trigger(run), ...(isStuck ? stalledCalls(run) : []));
+    findings.push(...trigger(run), ...(isStuck ? stalledCalls(run) : [{}]));
   }
   return [...findings, ...failedRecovery(run)];
 }
