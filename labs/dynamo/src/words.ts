@@ -65,7 +65,7 @@ const ENGLISH = {
   'never inserted': 'No client ever inserted that member.',
   'erased after all inserts': 'A client erased that member on {node}, which had seen all of its inserts.',
   'other erases': 'Clients erased only other members.',
-  'assigned later': 'A client assigned the old value on {first}, and later assigned "{value}" on {second}.',
+  'assigned later': 'That value was assigned on {first}. A client later assigned "{value}" on {second}.',
   'large value': 'The value is {length} characters long.',
   'long wait': 'The request had been waiting for {seconds} s.',
   'few members at first':

@@ -85,7 +85,7 @@ const ENGLISH = {
   'genuine outputs/request':
     '{node} sent disk request {request} to the storage, but its guest never made that request',
   'deterministic replay/other input':
-    "{node} injected {what} at instruction {count}, which isn't the primary's next input",
+    "{node} injected {what} at instruction {count}, but the primary's next input had another content or count",
   'deterministic replay/other state': "the state of {node} differs from the primary's at instruction {count}",
   'genuine inputs/timer': "{node} fired the guest's timer {early} ms early",
   'genuine inputs/halted': [

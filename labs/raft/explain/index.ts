@@ -5,9 +5,9 @@
  * 2. A step that Figure 2 forbids, if the algorithm is Raft.
  * 3. Otherwise, what the contract shows: no leader, a server that is behind, a lost entry, and so on.
  */
-import { factsOf, firstOfEach, leadOf, stalledCalls } from '@lockstep/test-harness/explain';
+import { factsOf, firstOfEach, stalledCalls } from '@lockstep/test-harness/explain';
 import type { Explainer, Finding, Stamp } from '@lockstep/test-harness/explain';
-import type { LogRun, LogStall } from '../src/leads.ts';
+import type { LogRun } from '../src/leads.ts';
 import type { RaftSeen } from '../src/seen.ts';
 import { ruledOutFor } from './causes.ts';
 import { figure2 } from './figure-2/index.ts';
@@ -64,11 +64,7 @@ function fromContract(run: LogRun): Finding[] {
   if (noLeader.length > 0) return noLeader;
   const specific = [laggard, lostEntry, rivals, needlessElection, staleRead];
   const findings = specific.flatMap((explainer) => explainer(run));
-  if (findings.length === 0) {
-    // If a stall has no length, nothing was stuck. The empty finding keeps the harness from listing the calls too.
-    const isStuck = leadOf<LogStall>(run, 'stall')?.sinceMs !== run.endMs;
-    findings.push(...trigger(run), ...(isStuck ? stalledCalls(run) : [{}]));
-  }
+  if (findings.length === 0) findings.push(...trigger(run), ...stalledCalls(run));
   return [...findings, ...failedRecovery(run)];
 }
 

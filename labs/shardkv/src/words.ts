@@ -62,7 +62,7 @@ const ENGLISH = {
   ],
   'probe/blocked': [
     "After the faults had ended, a client read only group {group}'s keys, and got no answer for {seconds} s. The ",
-    'other groups must finish their handovers and transactions without a request.',
+    'groups must finish their handovers and transactions even if no client calls them.',
   ],
   'idle leader': [
     " {leader} has submitted nothing since its election, so it can't commit the entries of earlier terms. A new ",

@@ -108,7 +108,11 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     ['one-packet-received', 'A/busy-guest', /hasn't taken that packet/],
     ['old-timer-in-the-inbox', 'A/timer', /for 2 ms[^]*for 100 ms[^]*latest timer/],
     ['backup-sends', 'A/inputs', /Only the primary talks to clients/],
-    ['acknowledges-while-claiming', 'B/late-log', /and got the reply \{next[^]*replays that before going live/],
+    [
+      'acknowledges-while-claiming',
+      'B/late-log',
+      /and got the reply \{next[^]*replays that before going live/,
+    ],
     ['held-outputs-forgotten', 'C/held-outputs', /n1 won epoch 2[^]*never called network.send for number 1/],
     ['reads-not-reissued', 'C/reads-pending', /disk read 5[^]*n2 never called storage.execute for number 5/],
   ],

@@ -7,7 +7,12 @@ function change(name: string, before: string, after: string, more: Partial<Histo
 }
 
 test("a loop's changes of a counter become one", () => {
-  const entries = [change('i', '0', '1'), change('x', 'a', 'b'), change('i', '1', '2'), change('i', '2', '3')];
+  const entries = [
+    change('i', '0', '1'),
+    change('x', 'a', 'b'),
+    change('i', '1', '2'),
+    change('i', '2', '3'),
+  ];
   expect(withCountersJoined(entries)).toEqual([change('i', '0', '3'), change('x', 'a', 'b')]);
 });
 

@@ -75,7 +75,9 @@ function stepsOf({ at }: Evidence): Step[] {
 }
 
 function activitiesOf({ facts, notes = [] }: FailedRun<unknown>, node: NodeId): Activity[] {
-  const acts = facts.filter((fact) => fact.node === node).map((fact) => ({ atMs: fact.atMs, shape: shapeOf(fact) }));
+  const acts = facts
+    .filter((fact) => fact.node === node)
+    .map((fact) => ({ atMs: fact.atMs, shape: shapeOf(fact) }));
   const changes = notes
     .filter((note) => note.node === node && note.kind === 'changed')
     .map(({ atMs, stack, after = '' }) => ({ atMs, shape: `${stack.join()} ${withoutNumbers(after)}` }));

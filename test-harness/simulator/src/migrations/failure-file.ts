@@ -31,7 +31,8 @@ export function upgradeFailure(json: { readonly revision?: unknown }): z.ZodSafe
 }
 
 function schemaOf(revision: unknown): z.ZodType<Failure> {
-  if (revision === undefined || revision === 2) return olderSchema.transform(toRevision3).transform(toRevision4);
+  if (revision === undefined || revision === 2)
+    return olderSchema.transform(toRevision3).transform(toRevision4);
   return revision === 3 ? revision3Schema.transform(toRevision4) : failureSchema;
 }
 

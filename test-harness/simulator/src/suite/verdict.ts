@@ -46,11 +46,6 @@ export interface Stall extends Lead {
   readonly waiting?: readonly NodeId[] | undefined;
   /** The delays of timers that the nodes have a good reason to set, in ms. These timers aren't reported. */
   readonly expectedTimerMs?: number | readonly number[];
-  /**
-   * The groups of a service that still answers. If most servers of a group wait for work at the same line, that is an
-   * idle loop, and isn't reported.
-   */
-  readonly groups?: readonly (readonly NodeId[])[];
 }
 
 /** Requests were answered, but too slowly. */

@@ -13,7 +13,14 @@ export type PlacedRow = Row & { readonly place: string | undefined };
 const MIN_SERIES = 4;
 
 /** A step with one of these rows is never routine. */
-const NEVER_FOLDED: ReadonlySet<Row['kind']> = new Set(['violation', 'crash', 'boot', 'fault', 'threw', 'log']);
+const NEVER_FOLDED: ReadonlySet<Row['kind']> = new Set([
+  'violation',
+  'crash',
+  'boot',
+  'fault',
+  'threw',
+  'log',
+]);
 
 /** Replaces a text's numbers. Those in a name or a quoted value stay, because `n1` isn't `n2`. */
 export function withoutNumbers(text: string): string {

@@ -38,5 +38,7 @@ test('a server in the evidence goes before a client, and a client before a serve
 });
 
 test('a report that names no node gets the end of the run', () => {
-  expect(focusOf(runOf(), { opening: undefined, step: undefined, evidence: [] })).toMatchObject({ toMs: 999 });
+  expect(focusOf(runOf(), { opening: undefined, step: undefined, evidence: [] })).toMatchObject({
+    toMs: 999,
+  });
 });

@@ -16,6 +16,8 @@ function describeReplies(...values: number[]): string {
 }
 
 test("a summary of calls doesn't pass off the last reply as all of them", () => {
-  expect(describeReplies(1, 2)).toMatch(/2 pull calls to n2, and got the reply 2.*earlier replies were different/);
+  expect(describeReplies(1, 2)).toMatch(
+    /2 pull calls to n2, and got the reply 2.*earlier replies were different/,
+  );
   expect(describeReplies(2, 2)).not.toContain('earlier replies');
 });

@@ -124,9 +124,7 @@ describe('the profile of too many calls', () => {
       for (let id = 0; id < 4; id++) for (const node of ['n2', 'n3']) await host.peer<Peer>(node).ask(id);
     });
     expect(report.profile?.rows[0]?.note).toContain('4 got false; 4 got true');
-    expect(remarkOf(report)).toBe(
-      'n1 made 4 ask calls to n2 in T, typically T apart, right after a reply.',
-    );
+    expect(remarkOf(report)).toBe('n1 made 4 ask calls to n2 in T, typically T apart, right after a reply.');
   });
 });
 
@@ -249,7 +247,9 @@ describe('the profile of a disk', () => {
       await write(world, 'n1', { state: { values, results: Array(90).fill('done') } });
       world.bound('growth', world.diskBytes('n1') - before, { atMost: 5, of: 'disk' });
     });
-    expect(remarkOf(report)).toMatch(/"state" grew from \d+ to \d+ bytes, mostly in .results, a list of length 90/);
+    expect(remarkOf(report)).toMatch(
+      /"state" grew from \d+ to \d+ bytes, mostly in .results, a list of length 90/,
+    );
   });
 });
 

@@ -32,7 +32,10 @@ function handling(work: NonNullable<Scene['work']>): Scene {
   return { act: (host) => host.peer<Peer>('n2').work(0, PATIENT), work };
 }
 
-function run({ act, work, fault, leadMs, slow = { measured: 0 } }: Scene, isRecorded = true): Promise<RunResult> {
+function run(
+  { act, work, fault, leadMs, slow = { measured: 0 } }: Scene,
+  isRecorded = true,
+): Promise<RunResult> {
   const calls = new CallStack({
     files: [{ path: 'a.ts', text: '' }],
     statements: [{ line: 10 }, { line: 20 }, { line: 30 }],
@@ -40,7 +43,11 @@ function run({ act, work, fault, leadMs, slow = { measured: 0 } }: Scene, isReco
   let isDone = false;
   const boot = (context: BootContext): ToyNode => {
     const { host, observe } = context;
-    host.serve({ ping: () => undefined, nap: (ms: number) => host.clock.sleep(ms), work: (at: number) => work?.(calls, at) });
+    host.serve({
+      ping: () => undefined,
+      nap: (ms: number) => host.clock.sleep(ms),
+      work: (at: number) => work?.(calls, at),
+    });
     const start = async (): Promise<void> => {
       await act(host, context, calls);
       observe({ kind: 'done' });

@@ -347,7 +347,9 @@ describe('a step that went wrong', () => {
   test('shows a long value from the part that changed', () => {
     const entry = '{term: 0, command: "a rather long command"}';
     const note = { ...change(5, 10, 'log', `[${entry}, {term: 1, command: 7}]`), before: `[${entry}]` };
-    expect(rowsOf([note], { wrongMs: 5 })).toEqual(['n1 set log to a value that contains `{term: 1, command: 7}]` (a.ts:10).']);
+    expect(rowsOf([note], { wrongMs: 5 })).toEqual([
+      'n1 set log to a value that contains `{term: 1, command: 7}]` (a.ts:10).',
+    ]);
   });
 });
 

@@ -28,7 +28,13 @@ test('steps that differ only in their numbers keep the first and the last, even 
 
 test('a heartbeat that changes something else stays whole', () => {
   const steps = FIVE.map((i) => (i === 3 ? ['beat 3', 'role changes'] : [`beat ${i}`]));
-  expect(folded(steps)).toEqual(['beat 1', '2 more like this, until 3.00 ms', 'beat 3', 'role changes', 'beat 5']);
+  expect(folded(steps)).toEqual([
+    'beat 1',
+    '2 more like this, until 3.00 ms',
+    'beat 3',
+    'role changes',
+    'beat 5',
+  ]);
 });
 
 test.each([

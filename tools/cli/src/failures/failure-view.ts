@@ -100,7 +100,8 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
     options.recorded?.trace ?? failure.trace?.events,
     failure.lines?.files,
   );
-  const more = report.rows.length < whole.rows.length ? ["The failure's page, linked below, has more evidence."] : [];
+  const more =
+    report.rows.length < whole.rows.length ? ["The failure's page, linked below, has more evidence."] : [];
   const remarks = [...more, ...(empty ? [empty] : [])].map((text) => ({ text: said(io, text) }));
   const folders = codeFolders(failure);
   showRows(io, [...report.rows, ...remarks], index, folders);

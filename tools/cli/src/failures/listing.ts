@@ -141,7 +141,9 @@ export function showWindow(
   const { node, code } = options;
   const own = eventsOf(node, eventsIn(trace, asked));
   const { lines, cutAtUs } =
-    code === undefined ? linesWithoutCode(io, own, asked, options) : linesWithCode(io, own, asked, { ...options, code });
+    code === undefined
+      ? linesWithoutCode(io, own, asked, options)
+      : linesWithCode(io, own, asked, { ...options, code });
   const window = until(asked, cutAtUs);
   showMissingStart(io, trace, window);
   const stretch = describeWindow(io, window);

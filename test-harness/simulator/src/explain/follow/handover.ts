@@ -84,7 +84,8 @@ export function outcomesOf(run: FailedRun<unknown>, calls: readonly Sent[]): Evi
 /** Shows the replies that the waiting nodes kept getting during a wait that timed out, or their last call. */
 export function stalledCalls(run: FailedRun<unknown>): Finding[] {
   const stall = leadOf<Stall>(run, 'stall');
-  if (stall === undefined) return [];
+  // If a stall has no length, nothing was stuck.
+  if (stall === undefined || stall.sinceMs === run.endMs) return [];
   const { sinceMs, waiting = [] } = stall;
   const calls = factsOf(run, 'sent').filter(({ node }) => waiting.length === 0 || waiting.includes(node));
   const lastCall = calls.at(-1);

@@ -41,7 +41,7 @@ export function* explainShards(failed: FailedRun, run: ShardRun): Iterable<Findi
   const operation = anomaly?.operation ?? failedOperation(store);
   if (anomaly !== undefined) yield* explainAnomaly(store, anomaly);
   if (kind === 'liveness' && node !== undefined) {
-    yield* explainWait(store, groups, node, operation);
+    yield* explainWait(store, node, operation);
     // Without a clerk's operation, the test was waiting for the controller.
     if (operation === undefined) yield explainConfiguration(store, run);
   }
@@ -56,21 +56,16 @@ function failedOperation(store: StoreRun): Operation | undefined {
 }
 
 /** Shows the answers that a waiting clerk or controller kept getting. */
-function* explainWait(
-  store: StoreRun,
-  groups: readonly (readonly string[])[],
-  node: string,
-  operation: Operation | undefined,
-): Iterable<Finding> {
+function* explainWait(store: StoreRun, node: string, operation: Operation | undefined): Iterable<Finding> {
   let calls = operation === undefined ? [] : store.callsOf(operation);
   if (calls.length === 0) calls = store.calls.filter((call) => call.node === node);
   const sinceMs = Math.max(0, store.run.endMs - RECENT_MS);
   // The last call counts however old it is, because the caller may still be blocked in it.
   const recent = calls.filter((call) => call.atMs > sinceMs || call === calls.at(-1));
   yield { evidence: outcomesOf(store.run, store.toLeaders(recent)) };
-  // If the clerk keeps being turned away, idle goroutines would only hide the shard's story.
+  // If the clerk keeps being turned away, the servers' waits may say why.
   const isTurnedAway = recent.some(({ reply }) => hasString(reply?.value, 'ErrWrongGroup'));
-  if (isTurnedAway) yield { stall: { kind: 'stall', sinceMs, groups } };
+  if (isTurnedAway) yield { stall: { kind: 'stall', sinceMs } };
 }
 
 /** Recognizes groups that take no snapshots yet, or up to 2024 that don't hand over shards. */
