@@ -38,6 +38,12 @@ const late = z.strictObject({
   lastDay: amount
     .exactOptional()
     .describe('The last late day on which work earns any points. Default: no limit.'),
+  deductedBy: z
+    .enum(['lockstep', 'platform'])
+    .exactOptional()
+    .describe(
+      'Who deducts the penalty. Until you set this, exports for Canvas and Moodle leave out penalized work.',
+    ),
 });
 
 const accept = z.partialRecord(
