@@ -1,6 +1,6 @@
 import type { HistoryEntry } from '@lockstep/test-harness/trace';
 import { expect, test } from 'vitest';
-import { withCountersJoined } from '../src/failures/counters.ts';
+import { withCountersJoined, withoutBlinks } from '../src/failures/counters.ts';
 
 function change(name: string, before: string, after: string, more: Partial<HistoryEntry> = {}): HistoryEntry {
   return { kind: 'change', atUs: 1, node: 'n1', name, before, after, stack: [7], ...more };
@@ -23,4 +23,11 @@ test.each([
   ['to something other than a number', change('i', '1', 'NaN')],
 ])('a change %s keeps its row', (_, second) => {
   expect(withCountersJoined([change('i', '0', '1'), second])).toHaveLength(2);
+});
+
+test('a flag is left out if the same step clears it again, but not if a later step does', () => {
+  const [set, clear] = [change('busy', 'false', 'true'), change('busy', 'true', 'false')];
+  expect(withoutBlinks([set, change('i', '0', '1'), clear])).toEqual([change('i', '0', '1')]);
+  expect(withoutBlinks([set, { ...clear, atUs: 2 }])).toHaveLength(2);
+  expect(withoutBlinks([set, clear, set])).toHaveLength(3);
 });

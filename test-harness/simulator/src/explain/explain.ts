@@ -102,7 +102,7 @@ function withCitedLines(result: RunResult, run: FailedRun, outline: Outline, lin
 function withFocus(result: RunResult, run: FailedRun, outline: Outline): RunResult {
   const { firstMistake, lead, summary, evidence } = outline;
   const step = firstMistake?.head ?? lead?.decision;
-  const focus = focusOf(run, { opening: summary ?? run.violation.phrase, step, evidence });
+  const focus = focusOf(run, { opening: summary, step, evidence });
   return focus === undefined ? result : { ...result, focus };
 }
 

@@ -10,7 +10,7 @@ import { withoutNumbers } from '../trace/repeated-steps.ts';
 
 /** What a report says. */
 interface Story {
-  /** The first sentence. */
+  /** The first sentence, unless that is the violation's. */
   readonly opening: Phrase | undefined;
   /** The step that went wrong, or that decided the failure, if the report knows it. */
   readonly step: Occurrence | undefined;
@@ -54,7 +54,11 @@ function mainStep(run: FailedRun<unknown>, { opening, step, evidence }: Story): 
   const { violation, servers, endMs, facts } = run;
   const steps = evidence.flatMap(stepsOf);
   const nodes = new Set(facts.map(({ node }) => node).filter((node) => node !== ''));
-  const mentioned = [...textsIn(opening ?? []), violation.node ?? '', ...steps.map(({ node }) => node)];
+  const mentioned = [
+    ...textsIn(opening ?? violation.phrase ?? []),
+    violation.node ?? '',
+    ...steps.map(({ node }) => node),
+  ];
   const named = mentioned.filter((text) => nodes.has(text));
   // A client mostly passes on what a server did.
   const node =
@@ -62,7 +66,7 @@ function mainStep(run: FailedRun<unknown>, { opening, step, evidence }: Story): 
     named[0] ??
     facts.findLast((fact) => servers.includes(fact.node))?.node;
   if (node === undefined) return undefined;
-  const isFailingStep = node === violation.node && violation.kind === 'safety';
+  const isFailingStep = opening === undefined && node === violation.node && violation.kind === 'safety';
   return (isFailingStep ? undefined : steps.find((one) => one.node === node)) ?? { node, atMs: endMs };
 }
 

@@ -308,7 +308,7 @@ describe('a missed deadline', () => {
         handler.exit();
       },
     });
-    expect(rows).toEqual([]);
+    expect(rows).toEqual([expect.stringContaining('n1 sent work')]);
   });
 
   it("quotes the callers' lines if they wait in the same helper", async () => {
@@ -320,7 +320,7 @@ describe('a missed deadline', () => {
       return rows.flatMap(({ line }) => line || []);
     };
     const [helper = 0] = await linesOf(0);
-    expect(await linesOf(0, 2)).toEqual([helper - 10, helper + 10]);
+    expect((await linesOf(0, 2)).toSorted()).toEqual([helper - 10, helper + 10]);
   });
 
   it('follows a promise through a function that only returns it', async () => {

@@ -1,4 +1,7 @@
+/* Shortens the changes of counters and flags, which would otherwise fill a range. */
 import type { HistoryEntry } from '@lockstep/test-harness/trace';
+
+const FLAG: readonly unknown[] = ['false', 'true'];
 
 /** Joins the changes that one line makes to a number in one step: `0 → 1` and `1 → 2` become `0 → 2`. */
 export function withCountersJoined(entries: readonly HistoryEntry[]): HistoryEntry[] {
@@ -18,4 +21,12 @@ export function withCountersJoined(entries: readonly HistoryEntry[]): HistoryEnt
     joined.push(entry);
   }
   return joined;
+}
+
+/** Drops the changes of a flag that one step sets and clears again, such as `isApplying`. No other step sees them. */
+export function withoutBlinks(entries: readonly HistoryEntry[]): HistoryEntry[] {
+  const flips = entries.filter(({ before, after }) => FLAG.includes(before) && FLAG.includes(after));
+  const flags = Map.groupBy(flips, ({ atUs, node, name }) => `${atUs} ${node} ${name}`).values();
+  const blinks = new Set(flags.filter((all) => all[0]?.before === all.at(-1)?.after).flatMap((all) => all));
+  return entries.filter((entry) => !blinks.has(entry));
 }

@@ -27,7 +27,7 @@ import { UsageError } from '../terminal/exit.ts';
 import { rowColumns, said, type Io } from '../terminal/io.ts';
 import { WINDOW_ROWS } from '../terminal/options.ts';
 import { describeEntry, type Wording } from './change-text.ts';
-import { withCountersJoined } from './counters.ts';
+import { withCountersJoined, withoutBlinks } from './counters.ts';
 
 /** An interval of virtual time in ms, including both ends. */
 export interface Window {
@@ -206,7 +206,7 @@ function linesWithCode(
 ): Drawn {
   const lines = new LineIndex(code.lines);
   const { entries, total } = code.history;
-  const changes = withCountersJoined(entries).map((entry) => ({
+  const changes = withCountersJoined(withoutBlinks(entries)).map((entry) => ({
     atUs: entry.atUs,
     node: entry.node,
     text: describeEntry(io, entry, code, lines),
