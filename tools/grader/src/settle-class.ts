@@ -12,7 +12,7 @@ import { downloadedByMs } from './class/download-time.ts';
 import { evidenceInColumn } from './class/evidence.ts';
 import { describeGrading } from './describe-grading.ts';
 import { meansWork } from './export/column-lab.ts';
-import { lastCommitMs } from './class/last-commit.ts';
+import { Repository } from './git/repository.ts';
 import { othersOf, type Absent, type Identity, type MatchedClass } from './class/match.ts';
 import type { Submission } from './class/submissions.ts';
 import type { Grading } from './config/grading.ts';
@@ -77,7 +77,7 @@ export class ClassSettler {
       ...handedIn,
       lateMark: lateMarkOf([handedIn, identity], this.#hasLateMarks),
       notes: [...(submission.notes ?? []), ...notes],
-      committedMs: anyPolicy(this.#grading) && lastCommitMs(submission.handin.path),
+      committedMs: anyPolicy(this.#grading) && new Repository(submission.handin.path).head?.atMs,
       others: othersOf(identity, this.#everybody.identities),
     });
   }
