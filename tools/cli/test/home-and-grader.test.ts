@@ -235,6 +235,18 @@ describe('"layers: own" means the log that the settings assign', () => {
   });
 });
 
+test('a store runs on the Raft that its folder names for vitest, unless the command names another', async () => {
+  const settings = "export default { plugins: [labTests('kv', { with: ['raft=../raft'] })] };";
+  const cwd = makeFolder({ ...WORK, 'work/kv/vitest.config.mjs': settings, 'work/raft/raft.ts': 'oops(' });
+  const run = async (...flags: string[]): Promise<string> => {
+    const args = ['test', 'kv', '--impl', 'work/kv', '--test', 'B/basic', '--seeds', '1', ...flags];
+    const { out, err } = await lockstep(args, { cwd });
+    return out + err;
+  };
+  expect(await run()).toMatch(/raft\.ts:1/);
+  expect(await run('--with', 'raft=reference')).not.toMatch(/raft\.ts:1/);
+});
+
 describe('submit', () => {
   const own = JSON.stringify({ version: 'lockstep-grading/1', labs: { kv: { layers: 'own' } } });
 

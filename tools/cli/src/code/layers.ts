@@ -1,8 +1,9 @@
 import { engine, findLayer, holdsGo, ReferenceShelf, workFolder, type LoadedLayer } from '@lockstep/runs';
+import { readWorkSettings } from '@lockstep/runs/work-settings';
 import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { isAbsolute, join, resolve } from 'node:path';
 import { findLab } from '../labs/choose.ts';
 import { scoringOf } from '../labs/course-scoring.ts';
 import { BrokenWork, UsageError } from '../terminal/exit.ts';
@@ -20,7 +21,7 @@ export interface LayerOptions {
   readonly debug?: boolean;
 }
 
-/** Bundles a lab's lower layers. Without `--with`, they are those that the course's grader uses. */
+/** Bundles a lab's lower layers. Without `--with`, they are those that the work folder names, or else the grader's. */
 export async function loadLayers(
   labs: readonly LabInfo[],
   lab: LabInfo,
@@ -48,11 +49,19 @@ export function layerFolders(labs: readonly LabInfo[], lab: LabInfo, options: La
 function choiceFor(labs: readonly LabInfo[], lab: LabInfo, id: string, options: LayerOptions): string {
   const { with: choices = [], impl } = options;
   const below = findLayer(labs, id);
-  const chosen = new Map(choices.map((choice) => readChoice(lab, choice))).get(id);
+  const chosen = new Map(choices.map((choice) => readChoice(lab, choice))).get(id) ?? namedIn(impl, lab, id);
   if (chosen === 'reference' && !hasReference(below))
     throw new UsageError(`Your course has no reference for ${below.id}.`);
   const isOwn = !hasReference(below) || (impl !== undefined && scoringOf(lab).layers === 'own');
   return chosen ?? (isOwn ? ownLayer(assignedLab(labs, lab, id), impl) : 'reference');
+}
+
+/** Returns the layer that a work folder names for vitest and Nx. Otherwise `test` could pass where those fail. */
+function namedIn(impl: string | undefined, lab: LabInfo, id: string): string | undefined {
+  const settings = impl === undefined ? undefined : readWorkSettings(resolve(impl));
+  const choice = settings?.lab === lab.id ? settings.layers?.find((layer) => layer.id === id)?.choice : '';
+  if (!choice) return undefined;
+  return isAbsolute(choice) ? shortPath(choice) : choice;
 }
 
 /** Lists the lower layers that belong in a submission: those of `--with`, or all if the course grades on them. */

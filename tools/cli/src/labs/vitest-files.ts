@@ -3,6 +3,7 @@
  * The plugin in ../vitest does the work.
  */
 import { API_FOLDER, type Files } from '@lockstep/handouts/files';
+import { SETTINGS_FILE } from '@lockstep/runs/work-settings';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -13,9 +14,6 @@ import { shortPath } from '../terminal/shell.ts';
 
 /** The file in which vitest finds the lab's tests. */
 export const LAB_TEST_FILE = 'lab.test.mjs';
-
-/** Without settings of its own, vitest would use those of a folder further up. */
-export const SETTINGS_FILE = 'vitest.config.mjs';
 
 const PLUGIN = 'lockstep/vitest';
 

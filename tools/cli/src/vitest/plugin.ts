@@ -1,9 +1,10 @@
+import { SETTINGS_FILE } from '@lockstep/runs/work-settings';
 import { dependencyFolder, type LabInfo } from '@lockstep/test-harness/runner';
 import type { EventEmitter } from 'node:events';
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { loadOwnTests } from '../code/own-tests.ts';
-import { LAB_TEST_FILE, SETTINGS_FILE } from '../labs/vitest-files.ts';
+import { LAB_TEST_FILE } from '../labs/vitest-files.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { groupTests } from './groups.ts';

@@ -2,11 +2,12 @@
  * Sums up the user's files that a work folder's results depend on. Nx can't: they may be ignored by Git, lie behind a
  * link, or lie outside the workspace. Lockstep's own files are ordinary inputs.
  */
+import { textOf } from '@lockstep/runs/work-settings';
 import { hash } from 'node:crypto';
 import { lstatSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { entriesOf, filesBelow, foldersUpTo, fromRoot, OUR_FOLDERS } from './folders.ts';
-import { readSettings, textOf } from './settings.ts';
+import { readSettings } from './settings.ts';
 
 /** Other files count only if code names them. Otherwise a log or a note, written during a run, would void it. */
 const CODE = /\.(?:[cm]?[jt]sx?|json)$/i;

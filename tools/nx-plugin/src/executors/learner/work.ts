@@ -1,10 +1,11 @@
 /* The targets of a learner's work. They run in the user's folder, so that the commands in a report work from there. */
 import type { ExecutorContext } from '@nx/devkit';
+import { SETTINGS_FILE } from '@lockstep/runs/work-settings';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { isRepeatable } from '../../command-line.mjs';
 import { codeDigest, digestVariable, type Place } from '../../learner/digest.ts';
 import { filesBelow, LAB_TEST_FILE, projectName, USUAL_PLACE, workAround } from '../../learner/folders.ts';
-import { readSettings, SETTINGS_FILE } from '../../learner/settings.ts';
+import { readSettings } from '../../learner/settings.ts';
 import type { PassedOptions } from '../arguments.ts';
 import { fail, runLockstep, runProgram, type Outcome } from '../lockstep.ts';
 
