@@ -2,13 +2,22 @@
  * Explains a lock that is built on the store. For example, a client's putIf takes effect but throws `OutcomeUnknown`.
  * The client assumes that it failed, and then waits forever for a lock that it holds itself.
  */
-import { hasString, keysOf, nameOf, noteAt, observationsOf, quote } from '@lockstep/test-harness/explain';
+import {
+  hasString,
+  keysOf,
+  leadOf,
+  nameOf,
+  noteAt,
+  observationsOf,
+  quote,
+} from '@lockstep/test-harness/explain';
 import type {
   Evidence,
   FailedRun,
   Finding,
   Observed,
   Operation,
+  Stall,
   Stamp,
   StoreRun,
 } from '@lockstep/test-harness/explain';
@@ -26,7 +35,8 @@ interface Step {
 }
 
 /** Lists the last steps of a lock that has two holders, or that no client can get. */
-export function explainLock({ operations }: StoreRun, { facts, violation }: FailedRun<KvSeen>): Finding[] {
+export function explainLock({ operations }: StoreRun, run: FailedRun<KvSeen>): Finding[] {
+  const { facts, violation } = run;
   // A test may use several locks. Take the lock that a waiting client last read, or else the last one that changed.
   const allChanges = facts.filter(
     (fact): fact is Observed<Locked> => fact.kind === 'seen' && 'lock' in fact.seen,
@@ -54,7 +64,10 @@ export function explainLock({ operations }: StoreRun, { facts, violation }: Fail
   if (steps.length === 0) return [];
   steps.sort((a, b) => a.at.event - b.at.event);
   const rows = steps.slice(-LISTED).map(({ at, sentence }) => noteAt(at, sentence));
-  return [{ evidence: [...rows, poll && describePoll(poll)] }];
+  const node = poll?.called.node ?? '';
+  const isAwaited = leadOf<Stall>(run, 'stall')?.waiting?.includes(node) === true;
+  const summary = isAwaited ? say('stuck at a lock', { node, lock: quote(lock) }) : undefined;
+  return [{ summary, evidence: [...rows, poll && describePoll(poll)] }];
 }
 
 function isAnsweredGet({ input, output }: Operation): boolean {

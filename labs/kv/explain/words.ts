@@ -13,6 +13,8 @@ export const KV_EXPLAIN = sentences('kv-explain', {
   made: '{operation} created version {version}',
   'was rejected': '{operation} returned a version mismatch',
   'had no outcome': '{operation} threw OutcomeUnknown',
+  'stuck at a lock':
+    'The test waited for {node}, which is stuck at the lock {lock} and keeps reading its key.',
   'last poll': 'The store still answers: {operation} last returned {read}.',
   'wrong result': '{operation} returned {actual}, but should have returned {expected}.',
   'changed reply': 'The server answered {operation} with {first}, but answered its duplicate with {last}.',

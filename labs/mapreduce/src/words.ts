@@ -127,8 +127,8 @@ const ENGLISH = {
   'maps undone': 'the coordinator to reset the finished map tasks of a lost machine',
   'outputs committed': '{count} committed outputs',
   'no answer': "The coordinator isn't running.",
-  counted: 'The coordinator counts {phases; }; and {workers} workers.',
-  phase: '{done} of {total} {phase} tasks done, {running} running ({attempts} attempts)',
+  counted: 'The coordinator counts {phases; }; workers: {workers}.',
+  phase: '{done} of {total} {phase} tasks done, {running} running (attempts: {attempts})',
   // Timeline events.
   job: '{job}: {app}, {maps} map tasks, {reduces} reduce tasks',
   'job is': "reports the job's state: {state}",

@@ -127,7 +127,8 @@ const ENGLISH = {
     'A leader was elected, but the servers are still in term {term}. A candidate must increment its term first.',
   'leader completeness/lacks': [
     'start() returned index {index} for {command} on {node}, the leader of term {term}, but {other} had already ',
-    "applied index {last} in term {before}. Either start() computes a wrong index, or this leader's log lacks committed entries.{cause}",
+    'applied index {last} in term {before}. Either start() computes a wrong index, ',
+    "or this leader's log lacks committed entries.{cause}",
   ],
   'missing command': ' The committed commands include {command}.',
   'short log': ' That index implies a log that ended at {end}, although index {last} was already committed.',

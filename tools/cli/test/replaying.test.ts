@@ -34,6 +34,12 @@ function timesIn(text: string): number[] {
   return [...text.matchAll(/^ +(\d+\.\d\d) /gm)].map(([, ms]) => Number(ms));
 }
 
+test("a report's command also works in a folder further down", async () => {
+  const cwd = makeFolder({ [`.lockstep/failures/${FILE}`]: recorded, 'work/raft/notes.txt': '' });
+  const { out } = await lockstep(['replay', `.lockstep/failures/${FILE}`], { cwd: join(cwd, 'work/raft') });
+  expect(out).toContain('the same as when it was recorded');
+});
+
 describe('a window of a replay', () => {
   test('lists the events between two times, inclusive', async () => {
     const { status, out } = await replayFile(['--from', '351ms', '--to', '0.91100s']);

@@ -50,32 +50,35 @@ export function focusOf(run: FailedRun<unknown>, story: Story): Focus | undefine
 
 /** Without a wrong step, this is the step of the first server that the report names. */
 function mainStep(run: FailedRun<unknown>, { opening, step, evidence }: Story): Step | undefined {
-  if (step?.node) return { node: step.node, atMs: step.atMs };
   const { violation, servers, endMs, facts } = run;
+  const inOpening = textsIn(opening ?? violation.phrase ?? []);
+  // A client mostly passes on what a server did.
+  const isPassedOn = !servers.includes(step?.node ?? '') && inOpening.some((text) => servers.includes(text));
+  if (step?.node && !isPassedOn) return { node: step.node, atMs: step.atMs };
   const steps = evidence.flatMap(stepsOf);
   const nodes = new Set(facts.map(({ node }) => node).filter((node) => node !== ''));
-  const mentioned = [
-    ...textsIn(opening ?? violation.phrase ?? []),
-    violation.node ?? '',
-    ...steps.map(({ node }) => node),
-  ];
+  const mentioned = [...inOpening, violation.node ?? '', ...steps.map(({ node }) => node)];
   const named = mentioned.filter((text) => nodes.has(text));
-  // A client mostly passes on what a server did.
   const node =
     named.find((one) => servers.includes(one)) ??
     named[0] ??
     facts.findLast((fact) => servers.includes(fact.node))?.node;
   if (node === undefined) return undefined;
   const isFailingStep = opening === undefined && node === violation.node && violation.kind === 'safety';
-  return (isFailingStep ? undefined : steps.find((one) => one.node === node)) ?? { node, atMs: endMs };
+  return (
+    (isFailingStep ? undefined : steps.find((one) => one.node === node)) ?? {
+      node,
+      atMs: step?.atMs ?? endMs,
+    }
+  );
 }
 
-/** A row about a call also stands for its reply. */
+/** A row about a call also stands for the server's part in it. */
 function stepsOf({ at }: Evidence): Step[] {
   if (!at?.node) return [];
   const fact = at as Partial<Fact<unknown>>;
-  const reply = fact.kind === 'sent' ? fact.reply : undefined;
-  return [{ node: at.node, atMs: at.atMs }, ...(reply === undefined ? [] : [reply])];
+  const served = fact.kind === 'sent' ? (fact.reply ?? fact.received) : undefined;
+  return [{ node: at.node, atMs: at.atMs }, ...(served === undefined ? [] : [served])];
 }
 
 function activitiesOf({ facts, notes = [] }: FailedRun<unknown>, node: NodeId): Activity[] {

@@ -193,8 +193,12 @@ export function renderSteps(
     ...unfoldedRows(events, news, phrases).map((row) => ({ ...row, place: senderOf(row) })),
     ...changes.map((change) => ({ ...change, kind: 'change' as const, sequence: 0 })),
   ];
-  // A step takes no time. Its changes follow the event that began it, and come before a violation.
-  const rankOf = ({ kind }: Row): number => (kind === 'change' ? 1 : kind === 'violation' ? 2 : 0);
+  // A step takes no time. Its changes follow the event that began it, and come before what it sends and a violation.
+  const sent = new Set(sends.values().map(({ sequence }) => sequence));
+  const rankOf = ({ kind, sequence }: Row): number => {
+    if (kind === 'change') return 1;
+    return kind === 'violation' || sent.has(sequence) ? 2 : 0;
+  };
   unfolded.sort((a, b) => a.atUs - b.atUs || rankOf(a) - rankOf(b));
   const folded = foldSteps(unfolded, phrases);
   const limit = options.rows ?? Infinity;

@@ -42,3 +42,14 @@ test('a report that names no node gets the end of the run', () => {
     toMs: 999,
   });
 });
+
+test("a client's wrong step gives way to the server that the first sentence names", () => {
+  const story = { opening: about('n2'), step: { node: 'c1', atMs: 500 }, evidence: [] };
+  expect(focusOf(runOf(), story)).toMatchObject({ node: 'n2', toMs: 508 });
+});
+
+test('an unanswered call leads to the step in which its server received it', () => {
+  const at = { kind: 'sent', node: 'c1', atMs: 100, received: { node: 'n1', atMs: 101 } };
+  const story = { opening: about('c1'), step: undefined, evidence: [{ sentence: about('c1'), at }] };
+  expect(focusOf(runOf(), story)).toMatchObject({ node: 'n1', toMs: 109 });
+});

@@ -320,7 +320,7 @@ describe('a missed deadline', () => {
       return rows.flatMap(({ line }) => line || []);
     };
     const [helper = 0] = await linesOf(0);
-    expect((await linesOf(0, 2)).toSorted()).toEqual([helper - 10, helper + 10]);
+    expect((await linesOf(0, 2)).toSorted((a, b) => a - b)).toEqual([helper - 10, helper + 10]);
   });
 
   it('follows a promise through a function that only returns it', async () => {
@@ -358,7 +358,7 @@ describe('a missed deadline', () => {
     });
     expect(rows).toEqual([
       expect.stringMatching(
-        /^n1 sent 8 ping calls .* got the reply undefined. The first call was at 2701.0 ms. The last request was "x"/,
+        /^n1 sent 8 ping calls .* reply undefined.* since 2701.0 ms. The last request was "x"/,
       ),
     ]);
   });

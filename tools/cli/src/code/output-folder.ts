@@ -3,7 +3,7 @@ import type { Loaded } from '@lockstep/runs';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, join, normalize, relative, resolve } from 'node:path';
 import { projectFolders } from '../system/project-folders.ts';
 import { isInside } from '../terminal/shell.ts';
 import { placeAmong, rootOf, withModule } from './own-work.ts';
@@ -44,8 +44,12 @@ function cacheFolderOf(impl: string): string {
 
 /** Returns the path of the failure file that the user means, perhaps by its name. Anything else stays as it is. */
 export function findFailure(typed: string): string {
-  if (typed !== basename(typed) || existsSync(typed)) return typed;
-  return inCache(typed) ?? [join('.lockstep', 'failures', typed)].find((file) => existsSync(file)) ?? typed;
+  const name = basename(typed);
+  const own = join('.lockstep', 'failures', name);
+  if (existsSync(typed) || (typed !== name && normalize(typed) !== own)) return typed;
+  // The command may have been printed in a folder further up.
+  const around = projectFolders('.').map((folder) => relative('.', join(folder, own)));
+  return inCache(name) ?? around.find((file) => existsSync(file)) ?? typed;
 }
 
 /** Returns a short way to name a failure file here. */

@@ -16,7 +16,6 @@ import {
   withShortNames,
   worded,
   type History,
-  type HistoryEntry,
   type SourceLines,
   type TimelineOptions,
   type TimelineStyle,
@@ -107,6 +106,8 @@ function legendLines(legend: string, columns: number): string[] {
   return lines;
 }
 
+const ENDS_OF_CALLS: ReadonlySet<TraceEvent['kind']> = new Set(['deliver', 'lost', 'timeout']);
+
 /** What the student's code did in a window. */
 export interface WindowCode extends Wording {
   readonly lines: SourceLines;
@@ -165,10 +166,7 @@ export function showWindow(
           "Timers, disk operations and repeated messages aren't listed.",
           'This list has no lines or changes. For changes, add --field NAME.',
         ]
-      : [
-          "Timers and repeated messages aren't listed.",
-          'A message has the line that sent it, and a change the line that made it.',
-        ];
+      : ["Timers aren't listed.", 'A message has the line that sent it, and a change the line that made it.'];
   for (const remark of remarks) io.out(`  ${said(io, remark)}`);
   if (cutAtUs === undefined) return;
   const next = `--from ${(window.toMs + 0.01).toFixed(2)}ms`;
@@ -191,7 +189,7 @@ function linesWithoutCode(
   window: Window,
   options: Pick<ListingOptions, 'nodes' | 'phrases'>,
 ): Drawn {
-  const rows = newsIn(events, []).filter(({ kind }) => kind !== 'send');
+  const rows = selectNews(events, Infinity, true).filter(({ kind }) => kind !== 'send');
   const cutAtUs = rows.length > WINDOW_ROWS ? rows[WINDOW_ROWS - 1]?.atUs : undefined;
   const listed = eventsIn(events, until(window, cutAtUs));
   return { lines: linesOf(io, listed, { ...options, rows: Infinity, toEnd: true }), cutAtUs };
@@ -216,18 +214,18 @@ function linesWithCode(
   const recordedUntilUs = total > entries.length ? entries.at(-1)?.atUs : undefined;
   const listed = eventsIn(events, until(window, recordedUntilUs));
   const style = { ...options, ...styleFor(io), rows: WINDOW_ROWS };
-  const drawn = renderSteps(listed, newsIn(listed, entries), { ...style, lines, changes });
+  const drawn = renderSteps(listed, withRepeats(listed), { ...style, lines, changes });
   return { lines: drawn.lines, cutAtUs: drawn.cutAtUs ?? recordedUntilUs };
 }
 
-/** Picks the events to list. Even a repeated message is news if its step changed something. */
-function newsIn(events: readonly TraceEvent[], changes: readonly HistoryEntry[]): TraceEvent[] {
+/** Picks the events to list. Repeated messages stay, because the list folds them and says how many there were. */
+function withRepeats(events: readonly TraceEvent[]): TraceEvent[] {
   const news = new Set(selectNews(events, Infinity, true));
-  const steps = new Set(changes.map(({ node, atUs }) => `${node} ${atUs}`));
-  const causes = events.filter(({ kind, node, atUs }) => kind === 'deliver' && steps.has(`${node} ${atUs}`));
-  const messages = new Set(causes.map(({ message }) => message));
-  for (const cause of causes) news.add(cause);
-  return events.filter((event) => news.has(event) || (event.kind === 'send' && messages.has(event.message)));
+  const endUs = events.findLast(({ kind }) => kind === 'violation')?.atUs ?? Infinity;
+  const ends = new Set(events.filter(({ kind, atUs }) => ENDS_OF_CALLS.has(kind) && atUs <= endUs));
+  const messages = new Set(ends.values().map(({ message }) => message));
+  const isSendOfOne = ({ kind, message }: TraceEvent): boolean => kind === 'send' && messages.has(message);
+  return events.filter((event) => news.has(event) || ends.has(event) || isSendOfOne(event));
 }
 
 /** Keeps a node's events, the messages that it sends or receives, and the events of the test. */

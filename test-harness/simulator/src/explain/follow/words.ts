@@ -28,7 +28,7 @@ export const FOLLOW = sentences('follow', {
   'reply missing': 'but never got the reply{fault}, which was {reply}',
   'request missing': 'but the request never arrived{fault}',
   'request late': 'but the call timed out before the request arrived{fault}',
-  'first call': '. The first call was at {at}',
+  'first call': '. That counts only the calls since {at}',
   'mixed replies': '. Some earlier replies were different',
   'last request': '. The last request was {request}',
   'of a node': '{node} ({amount})',

@@ -182,11 +182,16 @@ function hasSentDuring(run: FailedRun<unknown>, timer: Wait): boolean {
   return lastCall !== undefined && lastCall.atMs > (timer.atMs + endMs) / 2;
 }
 
-/** True if a timer was over in the first half of the period, or only ever fired in vain beside a node's other work. */
+/** True if a timer was over in the first half of the period, or only ever fired in vain and held nobody up. */
 export function isHarmlessTimer(run: FailedRun<unknown>, period: Period, waits: Share['waits']): boolean {
   if (waits[0].kind !== 'timer') return false;
   const isIdle = alwaysFiredInVain(run, waits);
-  return waits.every((wait) => hasEndedInFirstHalf(period, wait) || (isIdle && hasSentDuring(run, wait)));
+  const unanswered = factsOf(run, 'received').filter(({ call }) => call.reply === undefined);
+  // On a client, or on a server that owes a reply, the loop may be polling for what the test awaits.
+  const holdsNobodyUp = (wait: Wait): boolean =>
+    hasSentDuring(run, wait) ||
+    (run.servers.includes(wait.node) && !unanswered.some(({ node }) => node === wait.node));
+  return waits.every((wait) => hasEndedInFirstHalf(period, wait) || (isIdle && holdsNobodyUp(wait)));
 }
 
 /** True if the timers have fired, but their nodes did nothing visible at those times. */

@@ -10,6 +10,7 @@ export const KV_EXPLAIN: Translation<typeof ENGLISH> = {
   made: '{operation} 产生了版本 {version}',
   'was rejected': '{operation} 返回“版本不符”',
   'had no outcome': '{operation} 抛出 OutcomeUnknown',
+  'stuck at a lock': '测试在等 {node}，而它卡在锁 {lock} 上，一直在读这把锁的键。',
   'last poll': '存储仍在应答：{operation} 最近一次返回 {read}。',
   forgotten:
     '{operation} 抛出了 OutcomeUnknown，而它的 clerk 上次写入之后，只有 {count} 个其他 clerk 写入过。',
