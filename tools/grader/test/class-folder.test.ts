@@ -360,12 +360,7 @@ test("a class export isn't mistaken for one student's archive", async () => {
     put('submissions.zip', content);
     return (await findSubmissions(engine, [toy.in('class/submissions.zip')], [LAB], [LAB])).submissions;
   };
-  await expect(find(zip('doejane_1_2_toy.ts', 'khanomar_3_4_toy.ts'))).rejects.toThrow(
-    'is a whole class exported from Canvas. Unpack it',
-  );
-  await expect(find(zip('assignment_1_export/submission_metadata.yml'))).rejects.toThrow(
-    'exported from Gradescope',
-  );
+  expect(await find(zip('doejane_1_2_toy.ts', 'khanomar_3_4_toy.ts'))).toHaveLength(2);
   expect(await find(zip('doejane_1_2_toy.ts', 'doejane_1_3_log.ts'))).toHaveLength(1);
 });
 

@@ -1,11 +1,12 @@
 import { PastLimit, readLimited } from '@lockstep/files';
+import { isUtf8 } from 'node:buffer';
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { unzipSync, type UnzipFileInfo } from 'fflate/browser';
 import { readExportNames } from '../formats/export-names.ts';
 import { METADATA } from './gradescope.ts';
 
-/** We only list a class's zip, to tell it from a submission. Node reads no file above 2 GiB in one piece. */
+/** Node reads no file above 2 GiB in one piece. The same size limits what a class's zip unpacks to. */
 export const CLASS_ZIP_LIMITS = { size: { mib: 2000, of: "a class's zip" }, entries: 1_000_000 } as const;
 
 /** If the archive is the export of a whole class, returns the platform that made it. */
@@ -39,11 +40,12 @@ export function isUnpackedInPlace(zip: string): boolean {
  * Lists the files in a zip. One that is damaged or past a limit may be a student's, and must not stop the class. It
  * counts as empty here, and is refused when it's graded.
  */
-function filesIn(path: string): UnzipFileInfo[] {
+export function filesIn(path: string): UnzipFileInfo[] {
   const files: UnzipFileInfo[] = [];
   if (!path.toLowerCase().endsWith('.zip')) return files;
   try {
     unzipSync(readLimited(path, CLASS_ZIP_LIMITS.size), {
+      filenameDecoder,
       filter: (file) => {
         if (files.push(file) > CLASS_ZIP_LIMITS.entries) throw new PastLimit(`${path} has too many files.`);
         return false;
@@ -53,4 +55,9 @@ function filesIn(path: string): UnzipFileInfo[] {
     return [];
   }
   return files;
+}
+
+/** Decodes a name that a zip doesn't mark as UTF-8. Some platforms write UTF-8 without the mark. */
+export function filenameDecoder(name: Uint8Array): string {
+  return Buffer.from(name).toString(isUtf8(name) ? 'utf8' : 'latin1');
 }

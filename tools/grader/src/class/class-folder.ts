@@ -8,6 +8,7 @@ import { chooseAttempt, type Chosen, type Upload } from './attempts.ts';
 import { remarksOnIgnored, type Remarks } from './evidence.ts';
 import { hold } from '../formats/holds.ts';
 import { exportNameOf, readExportNames, type ExportName } from '../formats/export-names.ts';
+import { doubtOnGarbledWork } from './garbled-names.ts';
 import { METADATA, readGradescope, type GradescopeEntry } from './gradescope.ts';
 import { looseFiles, type LooseFile } from './loose-files.ts';
 import { ownNames, withLowerExtension } from './renamed-files.ts';
@@ -15,6 +16,7 @@ import { ROUTINE_NOTES } from './routine-notes.ts';
 import type { Person, Submission } from '../formats/submission.ts';
 import { isUnpacked, isUnpackedInPlace } from './class-archive.ts';
 import { platformIdOf } from './other-list.ts';
+import { UNPACKED } from './unpack-class.ts';
 
 /** One student's files and folders in the class folder, as absolute paths. */
 interface Pile {
@@ -128,6 +130,7 @@ export class ClassFolder {
     const { notes, holds: ofFiles } = remarksOn(pile, files);
     const holds = [
       ...ofFiles,
+      ...doubtOnGarbledWork(pile.folders),
       ...(first?.platform === 'Gradescope' && known === undefined ? [UNLISTED] : []),
     ];
     const previous = pile.attempt?.before && this.#submissionOf(pile.attempt.before);
@@ -292,9 +295,11 @@ export interface ClassItem {
 /** macOS stores metadata in files with this prefix. */
 const SHADOW = '._';
 
-/** Lists the items in a folder that could be submissions. Skips the results of an earlier grading. */
+/** Lists the items in a folder that could be submissions. Skips what an earlier grading wrote. */
 export function classItems(folder: string): ClassItem[] {
-  const items = readdirSync(folder, { withFileTypes: true }).filter(({ name }) => !name.startsWith(SHADOW));
+  const items = readdirSync(folder, { withFileTypes: true }).filter(
+    ({ name }) => !name.startsWith(SHADOW) && !name.toLowerCase().endsWith(`.zip${UNPACKED}`),
+  );
   const exported = readExportNames(items.map(({ name }) => name));
   const folders = new Set(items.flatMap((item) => (item.isDirectory() ? [item.name] : [])));
   return items.flatMap((item): ClassItem[] => {
