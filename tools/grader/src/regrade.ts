@@ -184,10 +184,15 @@ export class Regrade {
     const change = results.submissions.some(hasWork) ? this.#changeFrom(results) : undefined;
     if (change !== undefined) return `The existing results ${change}. They will be moved to ${place}.`;
     if (!isClass(results)) return undefined;
-    const { identities } = matchClass(this.submissions, this.#grading.roster);
-    const own = [...identities].map(([{ name }, { students }]): RowKey => ({
+    const { identities, absent } = matchClass(this.submissions, this.#grading.roster);
+    const present = [...identities].map(([{ name }, identity]) => ({ name, identity }));
+    // An override gives a student without work a result, and this grading writes that row again.
+    const stillAbsent = absent.filter(({ name }) =>
+      this.earlier.some((row) => row.name === name && isAbsent(row)),
+    );
+    const own = [...present, ...stillAbsent].map(({ name, identity }): RowKey => ({
       name,
-      students: [...students],
+      students: [...identity.students],
     }));
     const lost = lostRows(results.submissions, own);
     if (lost.length === 0) return undefined;
