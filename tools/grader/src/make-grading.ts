@@ -2,14 +2,14 @@ import { otherLanguage, secretCheck, testsOf, type Credit } from '@lockstep/runs
 import { BadGrading } from './formats/bad-grading.ts';
 import { ANY_EDITION } from './runs/class-edition.ts';
 import type { LabInfo, Limits } from '@lockstep/test-harness/runner';
-import { resolve } from 'node:path';
 import type { Submission } from './class/submissions.ts';
+import { notesOnUnpacked } from './class/unpack-class.ts';
 import { latePolicy } from './time/late.ts';
 import type { ResultsHeader } from './formats/merge-rows.ts';
 import type { Results } from './formats/results.ts';
-import { acceptancesIn, type Grading } from './config/grading.ts';
+import type { Grading } from './config/grading.ts';
 import { hardestFirst, namesSeeds } from './config/hardest-first.ts';
-import { asNamed, readOverrides } from './config/overrides.ts';
+import { asNamed } from './config/overrides.ts';
 import { patternsOf } from './formats/patterns.ts';
 import { overrideTargets, planAssignment, planLab, type LabPlan } from './config/plan.ts';
 import { atSetting } from './config/places.ts';
@@ -19,10 +19,9 @@ import { completeCatalogue } from './config/catalogue.ts';
 import { chooseCatalogue, gradedCatalogue } from './config/choose-catalogue.ts';
 import type { Catalogue } from './formats/terms.ts';
 import { suiteFiles } from './config/suite-files.ts';
-import { readClassLists } from './config/class-lists.ts';
+import { readClass } from './config/read-class.ts';
 import { doubtsOnPlans, notesOnPlans } from './config/plan-notes.ts';
 import { isSameAssignment } from './points/same-assignment.ts';
-import { doubtsOnLists, type UsedList } from './config/list-doubts.ts';
 import { readTermDays } from './config/term-days.ts';
 import { GRADING_VERSION, type GradingConfig, type LabConfig } from './formats/schema.ts';
 
@@ -73,7 +72,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const needsAllSeeds = whyAllSeedsRun(config, labs);
   const untilDecided = input.untilDecided !== false && needsAllSeeds === undefined;
   const earlier = untilDecided ? input.hardestFirst : undefined;
-  const { roster, overrides, notes, doubts } = readLists(read, labs);
+  const { roster, overrides, accept, leavers, notes, doubts } = readClass(input);
   const language = await otherLanguage();
   const goEdition = config.goEdition === undefined ? undefined : await readEdition(String(config.goEdition));
   const plans: LabPlan[] = [];
@@ -115,6 +114,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     hasDefaultAllowance: config.limits?.seconds === undefined,
     roster,
     notes: [
+      ...notesOnUnpacked(input.submissions ?? []),
       ...notes,
       ...notesOnPlans(plans, labs, read),
       ...(needsAllSeeds !== undefined && input.untilDecided === true ? [needsAllSeeds] : []),
@@ -124,7 +124,8 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     ],
     doubts: [...doubts, ...doubtsOnPlans(plans, roster, read)],
     overrides: asNamed(overrides, roster, overrideTargets(plans)),
-    accept: acceptancesIn(config, labs),
+    accept,
+    leavers,
     ...(late === undefined ? {} : { late }),
   });
 }
@@ -167,7 +168,8 @@ function settingsOfCourse(lab: LabInfo): LabConfig {
 
 function withTermDays({ read, out, submissions = [], isDryRun }: GradingInput, grading: Grading): Grading {
   const isOwn = (results: Results): boolean => isSameAssignment(results, grading, submissions);
-  const termDays = readTermDays(read, out, { roster: grading.roster, isOwn, isDryRun });
+  const roster = [...grading.roster, ...(grading.leavers ?? [])];
+  const termDays = readTermDays(read, out, { roster, isOwn, isDryRun });
   const { notes = [], doubts = [] } = termDays ?? {};
   return {
     ...grading,
@@ -222,45 +224,6 @@ function limitsOf(limits: GradingConfig['limits'] = {}, credit: Credit): Partial
     ...(limits.lostSeconds === undefined ? {} : { lostMs: limits.lostSeconds * 1000 }),
     wallMs: (limits.seconds ?? DEFAULT_SECONDS) * 1000,
   };
-}
-
-function readLists(
-  read: ReadConfig,
-  labs: readonly LabInfo[],
-): Pick<Grading, 'roster' | 'overrides' | 'notes' | 'doubts'> {
-  const { config, folder, assignment } = read;
-  const ids = labs.map(({ id }) => id);
-  const { roster, notes, ...ofClass } = readClassLists(config, folder, assignment?.sharedLists);
-  const lists: UsedList[] = [...ofClass.lists];
-  // With `--lab`, one file serves all assignments of a term.
-  const others = Object.keys(config.labs ?? {}).filter((id) => !ids.includes(id));
-  const ofAccept =
-    `"accept" would count for every lab that you grade with these settings. ` +
-    `Move it under "labs: ${ids[0]}".`;
-  const doubts = (): string[] => [
-    ...(config.accept !== undefined && others.length > 0 ? [ofAccept] : []),
-    ...ofClass.doubts,
-    ...doubtsOnLists(read, lists, assignment?.name ?? ids.join(', ')),
-  ];
-  if (config.overrides === undefined) return { roster, overrides: [], notes, doubts: doubts() };
-  const counts = (target: string): boolean => !others.includes(target.toLowerCase().split('/')[0] ?? '');
-  // With several labs, any other target already says which lab it's for.
-  const isOpen = (target: string): boolean => (labs.length > 1 ? target === 'total' : counts(target));
-  const file = resolve(folder, config.overrides);
-  const overrides = readOverrides(file, config.encoding, {
-    roster,
-    id: config.roster?.columns?.id,
-    check: (table, targets, columns = []) => {
-      const counted = targets.flatMap((one, i) => (isOpen(one) ? i : []));
-      const isForOneAssignment = assignment === undefined ? targets.includes('total') : targets.length > 0;
-      lists.push({ file, table, kind: 'overrides', columns, counted, isForOneAssignment });
-    },
-  }).filter(({ target }) => counts(target));
-  const totals = overrides.filter(({ target }) => others.length > 0 && target.toLowerCase() === 'total');
-  const ofTotals =
-    `${file}: an override of the total would count for every lab that you grade with these settings: ` +
-    `${totals.map(({ student }) => student).join(', ')}. Write the lab's id instead of "total".`;
-  return { roster, overrides, notes, doubts: [...doubts(), ...(totals.length > 0 ? [ofTotals] : [])] };
 }
 
 async function readEdition(given: string): Promise<string> {

@@ -106,9 +106,9 @@ describe('a further list', () => {
       'id,Section,Room,extension,Neuer Termin\n1,A,12,2025-10-05,2026-10-09\n',
     );
     expect((await makeToyGrading([TOY], { late, roster: { file } })).doubts).toEqual([
-      expect.stringContaining('read the column "Room"'),
       expect.stringContaining('read the column "Neuer Termin"'),
-      expect.stringContaining('ignoreColumns: ["Room","Neuer Termin"]'),
+      expect.stringContaining('rename it to "extra days"'),
+      expect.stringContaining('ignoreColumns: ["Neuer Termin"]'),
       expect.stringContaining('ends before the due date (2025-10-05)'),
     ]);
   });

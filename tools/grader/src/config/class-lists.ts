@@ -32,19 +32,26 @@ export interface ClassLists {
   readonly notes: readonly string[];
   /** Lines that contradict each other, or that fit no single student. */
   readonly doubts: readonly string[];
+  /** The ids that only a typed list has. They are in the roster, because each may fit a submission. */
+  readonly strangers: readonly string[];
+  /** The ids that only the list of groups has. */
+  readonly unknownMembers: readonly string[];
 }
 
 /**
  * Reads all lists under `roster` in `grading.yaml`, and combines them. Throws {@link BadGrading}.
  *
  * @param shared how many of the lists serve all assignments of a term.
+ * @param leavers students who count as if the first list still had them.
  */
 export function readClassLists(
   { roster: config, encoding }: GradingConfig,
   folder: string,
   shared = 0,
+  leavers: Roster = [],
 ): ClassLists {
-  if (config === undefined) return { roster: [], lists: [], notes: [], doubts: [] };
+  if (config === undefined)
+    return { roster: [], lists: [], notes: [], doubts: [], strangers: [], unknownMembers: [] };
   const { columns = {} } = config;
   const names = [config.file].flat();
   const lists = [...names, ...(config.groups === undefined ? [] : [config.groups])].map((name): List => {
@@ -61,40 +68,35 @@ export function readClassLists(
   const doubts: string[] = [];
   const used: UsedList[] = [];
   const typed: RosterEntry[] = [];
+  const unknownMembers: string[] = [];
   for (const [i, { file, table }] of lists.entries()) {
     const list = parseRoster(file, table, columns, i === 0);
     notes.push(...list.notes);
     doubts.push(...list.doubts);
     const dated = list.roster.find((entry) => (extensionOf(entry) ?? entry.handedIn) !== undefined);
-    if (i < shared && dated !== undefined && worksheetLayout(table) !== undefined)
-      throw new BadGrading(
-        `${file} is the worksheet of one assignment. Name it under that assignment's own "roster" instead.`,
-      );
-    if (i < shared && dated !== undefined)
-      throw new BadGrading(
-        `${dated.place}: this time or extension would apply to every assignment. Move it to a list under the ` +
-          `assignment's own "roster".`,
-      );
-    const counted = list.roster.filter((one) => extensionOf(one) ?? one.handedIn ?? one.group);
+    if (i < shared && dated !== undefined) throw sharedTimeError({ file, table }, dated);
     const onlyIn = isSupplement(table, lists[0]?.table) ? 'supplement' : 'class list';
+    const isTyped = onlyIn === 'supplement' && !isFromPlatform(table);
+    // A list that adds nothing was named for a column that we don't know.
+    const isForGrader = isTyped && (dated !== undefined || !list.roster.some((line) => addsTo(roster, line)));
     used.push({
       file,
       table,
-      kind: onlyIn === 'supplement' && !isFromPlatform(table) ? 'exceptions' : 'class',
+      kind: isForGrader ? 'exceptions' : 'class',
       columns: list.columns,
-      counted: counted.flatMap(({ rows }) => rows),
       isForOneAssignment: dated !== undefined,
     });
     if (i === 0) {
-      roster = list.roster;
+      roster = [...list.roster, ...leavers];
       continue;
     }
     const isClass = i < names.length;
     const lines = isClass && onlyIn === 'class list' ? withEarlierIds(list.roster, roster) : list.roster;
     notes.push(...compare(file, roster, lines));
     doubts.push(...doubtsOnReplaced(typed, lines, roster));
-    if (used.at(-1)?.kind === 'exceptions') typed.push(...lines);
+    if (isTyped) typed.push(...lines);
     const unknown = lines.filter((line) => sameStudent(roster, line) === undefined);
+    if (!isClass) unknownMembers.push(...unknown.map(({ id }) => id));
     if (isClass) notes.push(...noteOnAdded(file, unknown, onlyIn === 'supplement'));
     else for (const line of unknown) doubts.push(...doubtOnMember(line, roster));
     roster = withList(
@@ -103,7 +105,31 @@ export function readClassLists(
       isClass,
     );
   }
-  return { roster, lists: used, notes, doubts };
+  const strangers = roster
+    .filter((one) => one.onlyIn === 'supplement' && isException(one))
+    .map(({ id }) => id);
+  return { roster, lists: used, notes, doubts, strangers, unknownMembers };
+}
+
+function sharedTimeError({ file, table }: List, { place }: RosterEntry): BadGrading {
+  return new BadGrading(
+    worksheetLayout(table) === undefined
+      ? `${place}: this time or extension would apply to every assignment. Move it to a list under the ` +
+          `assignment's own "roster".`
+      : `${file} is the worksheet of one assignment. Name it under that assignment's own "roster" instead.`,
+  );
+}
+
+/** True if a line gives a time, an extension or a group. */
+function isException(line: RosterEntry): boolean {
+  return (extensionOf(line) ?? line.handedIn ?? line.group) !== undefined;
+}
+
+/** True if a line gives the class a student, an id or a group. */
+function addsTo(roster: Roster, line: RosterEntry): boolean {
+  const own = sameStudent(roster, line);
+  if (own === undefined || line.group !== undefined) return true;
+  return [...line.keys].some((key) => !own.keys.has(key) && key !== plainKey(line.name ?? ''));
 }
 
 /** Two platforms may know a student by different kinds of id, such as a login and an email. */
@@ -139,9 +165,7 @@ function isSupplement(table: Table, first: Table | undefined): boolean {
 
 /** A typed time, extension or group adds nobody. Its line must fit a submission, or else the grader stops. */
 function noteOnAdded(file: string, unknown: Roster, isTyped: boolean): string[] {
-  const lines = unknown.filter(
-    (one) => !isTyped || (extensionOf(one) ?? one.handedIn ?? one.group) === undefined,
-  );
+  const lines = unknown.filter((one) => !isTyped || !isException(one));
   if (lines.length === 0) return [];
   const names = lines.map(({ id, name }) => (name === undefined ? id : `${name} (${id})`));
   const who = `${names.slice(0, 5).join(', ')}${names.length > 5 ? ' …' : ''}`;

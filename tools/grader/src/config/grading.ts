@@ -42,6 +42,8 @@ export interface Grading {
   /** `limits.wallMs` is only a minimum, and grows with the seeds and the language. */
   readonly hasDefaultAllowance?: boolean;
   readonly roster: Roster;
+  /** Students who have left the class, but whom the settings or lists still name. */
+  readonly leavers?: Roster;
   /** Messages to show the teacher before anything runs. None of them questions a grade. */
   readonly notes: readonly string[];
   /** Reasons not to grade or export this class yet. Each names the step that settles it. */

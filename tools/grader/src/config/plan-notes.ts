@@ -51,8 +51,10 @@ function doubtOnOwnPolicy({ lab, late }: LabPlan, config: GradingConfig): string
   const [own, shared] = [config.labs?.[lab.id]?.late, latePolicy(config.late)];
   if (own === undefined || shared === undefined) return [];
   const rate = shared.penaltyPerHour === undefined ? 'penaltyPerDay' : 'penaltyPerHour';
+  // A policy has one rate, so the lab's replaces the class's in either unit.
+  const given = { ...own, [rate]: own.penaltyPerDay ?? own.penaltyPerHour };
   const lost = (['graceMinutes', 'freeDays', rate, 'maxPenalty', 'lastDay'] as const).filter(
-    (key) => own[key] === undefined && late?.[key] !== shared[key],
+    (key) => given[key] === undefined && late?.[key] !== shared[key],
   );
   if (lost.length === 0) return [];
   return [

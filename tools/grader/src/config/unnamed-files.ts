@@ -1,4 +1,5 @@
 /* The grader reads only the files that it's given, so a file that the teacher forgot to name would change no grade. */
+import { tokensOf, withoutZeros } from '@lockstep/runs';
 import { dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { Table } from '../formats/tables.ts';
@@ -18,7 +19,7 @@ interface Kind {
   /** What the list seems to hold, and the setting that would name it. */
   readonly what: string;
   readonly setting: string;
-  /** Matches the usual names of such files. We can't read the headers of spreadsheets. */
+  /** Matches the words in such a file's name, without the assignment's. We can't read the headers of spreadsheets. */
   readonly name: RegExp;
   readonly fits: (table: Table) => boolean;
   /** True if a grading needs only one such list. Any other is then an older copy, or for other work. */
@@ -33,24 +34,29 @@ const has =
 const STUDENTS: Kind = {
   what: 'students',
   setting: 'roster: file',
-  name: /roster/i,
+  name: /roster/,
   fits: has(usual.ID, usual.EMAIL),
   isSingle: true,
 };
 
 const KINDS: readonly Kind[] = [
-  { what: 'overrides', setting: 'overrides', name: /overrid/i, fits: hasOverrides },
+  { what: 'overrides', setting: 'overrides', name: /overrides|^override$/, fits: hasOverrides },
   {
     what: 'extensions',
     setting: 'roster: file',
-    name: /extension/i,
+    name: /extensions|^extension$/,
     fits: has(usual.EXTRA_DAYS, usual.EXTENDED_TO),
   },
-  { what: 'submission times', setting: 'roster: file', name: /^late\b/i, fits: has(usual.HANDED_IN) },
+  {
+    what: 'submission times',
+    setting: 'roster: file',
+    name: /^late( (days|work|times|submissions))?$/,
+    fits: has(usual.HANDED_IN),
+  },
   {
     what: 'groups',
     setting: 'roster: groups',
-    name: /^(group|team)s\b/i,
+    name: /^(group|team)s\b/,
     fits: has(usual.GROUP),
     isSingle: true,
   },
@@ -91,14 +97,34 @@ export function doubtsOnUnnamedLists(read: ReadConfig, purpose: 'grading' | 'exp
       const isSpreadsheet = SPREADSHEET.test(name);
       // A list is often saved from a spreadsheet of the same name.
       if (named.some((one) => one === file || (isSpreadsheet && stemOf(one) === stemOf(file)))) return [];
+      const words = wordsForThisWork(stemOf(name), read);
+      if (words === undefined) return [];
       const table = isSpreadsheet ? undefined : tableOf(file);
       if (table === undefined ? extname(name) === '.txt' : !listsStudents(table)) return [];
       const kind = KINDS.find(
-        (one) => (one.name.test(name) || (table !== undefined && one.fits(table))) && isNew(one, table),
+        (one) => (one.name.test(words) || (table !== undefined && one.fits(table))) && isNew(one, table),
       );
       return kind === undefined ? [] : describeUnnamed(file, kind, read);
     }),
   );
+}
+
+/** Returns the words of a file's name without this assignment's, or `undefined` if it names only others. */
+function wordsForThisWork(stem: string, { assignment, assignments = [] }: ReadConfig): string | undefined {
+  const spaced = (text: string): string => ` ${tokensOf(withoutZeros(text)).join(' ')} `;
+  // A bare number or letter could mean anything. `lab3a` is tried before `lab3`.
+  const names = assignments
+    .map(({ name }) => name)
+    .filter((name) => !/^(\d+|.)$/.test(name))
+    .sort((a, b) => b.length - a.length);
+  let words = spaced(stem);
+  const found: string[] = [];
+  for (const name of names) {
+    if (words.includes(spaced(name))) found.push(name);
+    words = words.replaceAll(spaced(name), ' ');
+  }
+  const isForOthers = assignment !== undefined && found.length > 0 && !found.includes(assignment.name);
+  return isForOthers ? undefined : words.replace(/ \d+(?= )/g, '').trim();
 }
 
 function describeUnnamed(file: string, { what, setting }: Kind, { assignment }: ReadConfig): string {

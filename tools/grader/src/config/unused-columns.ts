@@ -1,9 +1,9 @@
-/* Finds the columns of a list that the grader doesn't read, although the teacher seems to expect it to. */
+/* Finds the columns of a list that the grader doesn't read, although their headers suggest that it should. */
+import { wordsOf } from '@lockstep/runs';
 import {
   EMAIL,
   FIRST,
   GITHUB,
-  GROUP,
   headerFor,
   LAST,
   NAME,
@@ -12,16 +12,22 @@ import {
   SUBMISSION_TAG,
 } from './roster-columns.ts';
 import { worksheetLayout } from '../formats/moodle-worksheet.ts';
-import { parseAmount, type Table } from '../formats/tables.ts';
-import { parseMoment } from '../time/moments.ts';
+import type { Table } from '../formats/tables.ts';
 
-/** Columns in the platforms' own lists that never affect a grade. */
-const HARMLESS = `
-  section, sections, root account, availability, last access, child course id, end-of-line indicator, scale, marker,
-  maximum grade, grade can be changed, last modified (grade), feedback comments, online text, allow submissions from,
-  cut-off date, marking workflow state, canvas group id, group id, lab section, assignment url, starter code url,
-  student repository url, points awarded, points available, total score, max points, submission id, view count,
-  submission count`.split(',');
+/** Headers that mean a submission time, an extension or a group. They are matched in lowercase, without accents. */
+const MEANINGS = [
+  /^(date|time)$|timestamp|submitted|submission (date|time)|(hand|turn)(ed)? ?in\b|uploaded|received/,
+  /abgabe|abgegeben|eingereicht|entrega|rendu|remis|提交|提出|上交/,
+  /exten[sd]|\b(late|lateness|days?|due|until|grace|slip)\b|deadline|extra (time|hours)/,
+  /aufschub|frist|verlanger|termin\b|\btage\b|prorroga|plazo|prazo|prolong|delai|proroga|延期|延长|延長|宽限|截止|迟交|天数/,
+  /group|\bteams?\b|partner|\b(pair|squad)s?\b|\bgr(up|oep)|equip[eo]|binome|小组|分组|组号|组名|队|групп/,
+];
+
+/** Headers that only record why, when or by whom a line was written. */
+const REMARKS = [
+  /\b(reasons?|notes?|comments?|remarks?|grader|ta|tutor)$|备注|原因/,
+  /\bby$|^(granted|approved|requested|decided|added) (on|at)$|^date (granted|approved|requested|decided|added)$/,
+];
 
 /** The titles of other assignments and totals in the gradebooks of Canvas, Blackboard, Brightspace and Gradescope. */
 const GRADEBOOK_COLUMNS = [
@@ -31,28 +37,13 @@ const GRADEBOOK_COLUMNS = [
   /\([\d.]+ pts\)$/,
 ];
 
-/** In a teacher's own list, these could mean anything. */
-const HARMLESS_IN_EXPORTS =
-  'grade, assignment name, score, max score, submissions, submitted by, late, override, commit'.split(',');
-
-/** Columns for people to read. */
-const REMARKS = ['reason', 'note', 'notes', 'comment', 'comments', 'remark', 'remarks', '备注', '原因'];
-
-/** A larger number is an id or a year, and no number of days or hours. */
-const MOST_DAYS = 999;
-
-/** More students with the same value are a section or a major. */
-const LARGEST_GROUP = 6;
+/** These describe a student, or repeat a column that the grader reads. */
+const HARMLESS = [NAME, FIRST, LAST, EMAIL, 'section', 'group id', 'canvas group id'].flat();
 
 /** Returns a column's header, or its number if it has no title. */
-export function columnTitle({ headers, titles }: Table, header: string): string {
+function columnTitle({ headers, titles }: Table, header: string): string {
   const i = headers.indexOf(header);
   return titles[i] === '' ? `no. ${i + 1}` : header;
-}
-
-/** True unless a cell is empty, or has only a dash. */
-export function hasValue(cell: string | undefined = ''): boolean {
-  return !/^[-–—]?$/.test(cell);
 }
 
 /** True for a gradebook or a list of submissions that a platform wrote. */
@@ -71,64 +62,36 @@ export function isFromPlatform(table: Table): boolean {
   );
 }
 
-/** Lists the columns that have values, except a platform's harmless ones and those with a known title. */
-export function unusedColumns(table: Table, known: readonly string[]): string[] {
-  const isExport =
-    headerFor(table.headers, ['maximum grade', ...REPOSITORY, ...SUBMISSION_TAG]) !== undefined;
-  const skipped = [
-    ...known,
-    ...HARMLESS,
-    ...harmlessInWorksheet(table),
-    ...(isExport ? HARMLESS_IN_EXPORTS : []),
-  ];
-  return table.headers.filter(
-    (header) =>
-      table.rows.some((row) => hasValue(row[header])) &&
-      headerFor([columnTitle(table, header)], skipped) === undefined &&
-      !GRADEBOOK_COLUMNS.some((form) => form.test(header)),
-  );
-}
-
-/** Lists Moodle's columns in any language, except those that may hold groups or that a teacher may have added. */
-function harmlessInWorksheet(table: Table): string[] {
-  const sheet = worksheetLayout(table);
-  if (sheet === undefined) return [];
-  const { headers, rows } = table;
-  const [grade, gradedAt] = [headers.indexOf(sheet.grade), headers.indexOf(sheet.gradedAt)];
-  const due = headers.indexOf(sheet.dueDate ?? '');
-  const feedback = sheet.comments
-    .slice(0, 1)
-    .filter((header) => !rows.some((row) => isTimeOrDays(row[header] ?? '')));
-  const dates = sheet.dueDate === undefined ? [] : headers.slice(due - 1, due + 2);
-  return [...dates, ...headers.slice(grade, gradedAt + 1), ...feedback];
-}
-
 /**
- * Lists the unused columns that look meant for the grader.
+ * Lists the titles of the columns that aren't empty, and that look meant for the grader.
  *
- * @param isForGrader true for a list of exceptions, such as extensions or overrides. The teacher wrote all of it for
- *   the grader, so any column may qualify its lines. A class list has much else, so there the values decide.
+ * @param known the columns that the grader reads, or that the teacher has ruled out.
+ * @param isForGrader true for a list of overrides, extensions or times. The teacher wrote all of it for the grader, so
+ *   any column but a remark may qualify its lines, as "approved" does.
  */
 export function meantColumns(table: Table, known: readonly string[], isForGrader: boolean): string[] {
-  const hasGroups = headerFor(table.headers, GROUP) !== undefined;
-  return unusedColumns(table, [known, NAME, FIRST, LAST, EMAIL, REPOSITORY].flat()).filter((header) => {
-    const values = table.rows.map((row) => row[header] ?? '').filter(hasValue);
-    if (headerFor([header], REMARKS) !== undefined) return values.some(isTimeOrDays);
-    const marksExceptions = values.length * 2 <= table.rows.length;
-    return isForGrader || values.some(isTimeOrDays) || marksExceptions || (!hasGroups && areGroups(values));
-  });
+  const skipped = [...known, ...HARMLESS, ...platformsOwn(table)];
+  const isMeant = (header: string): boolean => {
+    const words = wordsOf(header.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')).join(' ');
+    if (REMARKS.some((form) => form.test(words))) return false;
+    return isForGrader || MEANINGS.some((form) => form.test(words));
+  };
+  return table.headers
+    .filter((header) => table.rows.some((row) => !/^[-–—]?$/.test(row[header] ?? '')))
+    .map((header) => columnTitle(table, header))
+    .filter((title) => headerFor([title], skipped) === undefined && isMeant(title));
 }
 
-/** Accepts a unit in any language, as in `3 days` or `3天`, but not the letter of a section such as `3B`. */
-function isTimeOrDays(text: string): boolean {
-  const amount = parseAmount(text.replace(/(?:\s+\p{L}+|[dh]|\p{L}{2,}|\p{Lo})$/u, ''));
-  if (amount !== undefined) return amount > 0 && amount <= MOST_DAYS;
-  return parseMoment(text, 'Z') !== undefined || /^\d{1,4}[-/.年]\d{1,2}(?:[-/.月]\d{1,4}|$)/.test(text);
-}
-
-/** True if the values divide the students into several small groups. */
-function areGroups(values: readonly string[]): boolean {
-  const sizes = [...new Set(values)].map((value) => values.filter((one) => one === value).length);
-  const shared = sizes.filter((size) => size > 1);
-  return sizes.length > 1 && shared.length * 2 >= sizes.length && Math.max(...sizes) <= LARGEST_GROUP;
+/** Lists the columns that a platform wrote, apart from those that may hold groups. */
+function platformsOwn(table: Table): string[] {
+  const { headers } = table;
+  const scores = headers.filter((header) => GRADEBOOK_COLUMNS.some((form) => form.test(header)));
+  // Classroom 50 marks late work next to its time.
+  if (headerFor(headers, [...REPOSITORY, ...SUBMISSION_TAG]) !== undefined) return [...scores, 'late'];
+  const sheet = worksheetLayout(table);
+  if (sheet === undefined) return scores;
+  const [grade, gradedAt] = [headers.indexOf(sheet.grade), headers.indexOf(sheet.gradedAt)];
+  const due = headers.indexOf(sheet.dueDate ?? '');
+  const dates = sheet.dueDate === undefined ? [] : headers.slice(due - 1, due + 2);
+  return [...dates, ...headers.slice(grade, gradedAt + 1)];
 }
