@@ -82,7 +82,7 @@ describe('a student who leaves', () => {
   test("isn't confused with one who has a new id, and would lose their override", async () => {
     write(NAMED);
     await succeeds(GRADE);
-    write({ 'roster.csv': 'id,name\nann,Ann Ames\ns18,Bo Berg\n', 'a.csv': 'id,handed in\n' });
+    write({ 'roster.csv': 'id,name\nann,Ann Ames\ns18,Bo Berg\n', 'a.csv': 'id,extra days\ns18,9\n' });
     remove('class/bob');
     await stops(GRADE, 'An override is for "bob"');
   });
@@ -202,8 +202,8 @@ const WITHOUT_ASSIGNMENTS: readonly (readonly [string, string, string])[] = [
   ],
   [
     "don't apply to it: lastDay. Repeat them",
-    `late: { ${DUE}, penaltyPerDay: 10, lastDay: 3 }\nlabs: { raft: { late: { ${DUE}, penaltyPerHour: 1 } } }`,
-    `late: { ${DUE}, penaltyPerDay: 10, lastDay: 3 }\nlabs: { raft: { late: { ${DUE}, penaltyPerHour: 1, lastDay: 3 } } }`,
+    `late: { ${DUE}, lastDay: 3 }\nlabs: { raft: { late: { ${DUE}, penaltyPerHour: 1 } } }`,
+    `late: { ${DUE}, lastDay: 3 }\nlabs: { raft: { late: { ${DUE}, penaltyPerHour: 1, lastDay: 3 } } }`,
   ],
   [
     "don't apply to it: penaltyPerHour. Repeat them",

@@ -2,6 +2,8 @@ import { otherLanguage, secretCheck, testsOf, type Credit } from '@lockstep/runs
 import { BadGrading } from './formats/bad-grading.ts';
 import { ANY_EDITION } from './runs/class-edition.ts';
 import type { LabInfo, Limits } from '@lockstep/test-harness/runner';
+import { join } from 'node:path';
+import { readRecords } from './class/replacements.ts';
 import type { Submission } from './class/submissions.ts';
 import { notesOnUnpacked } from './class/unpack-class.ts';
 import { latePolicy } from './time/late.ts';
@@ -72,7 +74,10 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const needsAllSeeds = whyAllSeedsRun(config, labs);
   const untilDecided = input.untilDecided !== false && needsAllSeeds === undefined;
   const earlier = untilDecided ? input.hardestFirst : undefined;
-  const { roster, overrides, accept, leavers, notes, doubts } = readClass(input);
+  const { roster, overrides, accept, leavers, notes, doubts } = readClass({
+    ...input,
+    corrections: correctionsIn(input),
+  });
   const language = await otherLanguage();
   const goEdition = config.goEdition === undefined ? undefined : await readEdition(String(config.goEdition));
   const plans: LabPlan[] = [];
@@ -128,6 +133,10 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     leavers,
     ...(late === undefined ? {} : { late }),
   });
+}
+
+function correctionsIn({ out }: GradingInput): { readonly name: string }[] {
+  return out === undefined ? [] : readRecords(join(out, 'replacements'));
 }
 
 /** Returns a lab's own settings, with the class's as their defaults. */

@@ -110,8 +110,8 @@ describe("a platform's zip", () => {
   });
 });
 
-// Other systems don't store such names.
-describe.runIf(process.platform === 'linux')("a name that isn't UTF-8", () => {
+describe("a name that isn't UTF-8", () => {
+  beforeEach(({ skip }) => skip(process.platform !== 'linux', "Other systems don't store such names."));
   const garbled = (path: string): Buffer =>
     Buffer.concat([Buffer.from(toy.in('class/')), Buffer.from(path, 'latin1')]);
 

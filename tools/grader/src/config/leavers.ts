@@ -1,7 +1,6 @@
 /* A line for somebody outside the class is usually mistyped. But if the term's results know them, they have left. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { readRecords } from '../class/replacements.ts';
 import type { SubmissionResult } from '../formats/results.ts';
 import type { Person, Submission } from '../formats/submission.ts';
 import { plainKey } from '../formats/tables.ts';
@@ -23,6 +22,8 @@ export interface LeaversInput {
   readonly out?: string;
   /** Default: the submissions that have a row in that folder. */
   readonly submissions?: readonly Submission[];
+  /** The stored corrections, which count as submissions. */
+  readonly corrections: readonly { readonly name: string }[];
 }
 
 /**
@@ -71,10 +72,9 @@ function entryOf(student: Person, { students = [], aliases = [] }: SubmissionRes
   return { ...student, keys: new Set([...keysOf(student), ...own]), rows: [], onlyIn: 'supplement' };
 }
 
-function submissionNames({ out, submissions }: LeaversInput): Set<string> {
-  if (out === undefined) return new Set(submissions?.map(({ name }) => name));
-  const found = submissions ?? resultsIn(out)?.submissions ?? [];
-  return new Set([...found, ...readRecords(join(out, 'replacements'))].map(({ name }) => name));
+function submissionNames({ out, submissions, corrections }: LeaversInput): Set<string> {
+  const found = submissions ?? (out === undefined ? undefined : resultsIn(out))?.submissions ?? [];
+  return new Set([...found, ...corrections].map(({ name }) => name));
 }
 
 /** A regrade removes a leaver's row, but keeps the former results under `earlier`. Each file is read only if needed. */
