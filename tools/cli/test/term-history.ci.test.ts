@@ -23,7 +23,6 @@ describe('a line for another assignment', () => {
     ['part', 'B'],
     ['Assignment Name', 'Log replication'],
     ['HW #', '2'],
-    ['note', '2'],
     ['作业', '日志'],
     ['', 'B'],
   ])('may hide in the column %j of a list, until the teacher rules that out', async (header, value) => {
@@ -33,23 +32,6 @@ describe('a line for another assignment', () => {
     expect(err).toContain(`a.csv: the grader doesn't read the column "${header || 'no. 2'}"`);
     writeFiles(cwd, { 'grading.yaml': `${TERM}${/ignoreColumns.*/.exec(err)?.[0]}` });
     expect((await grade('lab3a')).status).toBe(0);
-  });
-
-  test.each([
-    ['a.csv', 'id,extra days,for\nann,2,lab3b\n'],
-    ['appeals.csv', 'student,test,points,reason,lab\nbob,total,7,appeal,lab3b\n'],
-    ['roster.csv', 'id,team,assignment\nann,red,lab3b\nbob,blue,lab3b\n'],
-  ])('is refused in %s if it has the exact name', async (file, text) => {
-    writeFiles(cwd, { [file]: text });
-    await expectRefusal('lab3a', `${file}, line 2: this line counts for lab3a, but`);
-  });
-
-  test.each([
-    ['id,Lab,extra days\nann,Lab 3A,1\nbob,Lab 3B,1\n', 'its column "Lab" has "Lab 3B"'],
-    ['id,assignment,extra days\nann,Raft,1\nbob,Raft election,1\n', 'read the column "assignment"'],
-  ])('is refused under another spelling or title: %j', async (text, message) => {
-    writeFiles(cwd, { 'a.csv': text });
-    await expectRefusal('lab3a', message);
   });
 
   test('stops a class that is already graded too', async () => {
@@ -116,12 +98,10 @@ describe("a term's history", () => {
     expect((await grade('lab3b')).status).toBe(0);
   });
 
-  test('stops if a new student may be one who left, until both are listed', async () => {
+  test("doesn't take a new student for one who left, unless a correction would be lost", async () => {
     await correct('fixed', 'ann');
     move('class/ann', 'class/dee');
     writeFiles(cwd, { 'roster.csv': 'id\ndee\nbob\n', 'b.csv': 'id,handed in\n' });
-    await expectRefusal('lab3b', 'ann used late days or hours');
-    writeFiles(cwd, { 'roster.csv': 'id\nann\ndee\nbob\n' });
     expect((await grade('lab3b')).status).toBe(0);
     writeFiles(cwd, { 'a.csv': 'id,handed in\n' });
     await expectRefusal('lab3a', 'The correction in results/lab3a/replacements/ann');

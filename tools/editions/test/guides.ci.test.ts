@@ -8,6 +8,7 @@ import {
   appendFileSync,
   chmodSync,
   cpSync,
+  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -17,6 +18,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { makeZip } from '../../../test-harness/runner/test/submission/make-archive.ts';
 import { userVariables } from '../../../test-harness/test/user-variables.ts';
 import { REPO_ROOT } from '../../../test-harness/runner/src/repo.ts';
 
@@ -75,13 +77,19 @@ function makeDesk(guide: string): string {
     cpSync(join(REPO_ROOT, from), join(desk, to), { recursive: true });
   const students = ['jdoe', 'asmith', ...Array.from('abcdefg', (letter) => `student${letter}`)];
   // Canvas names the uploads, and so shows that they were on time.
-  for (const [week, assignment] of ['lab3a', 'lab3b'].entries())
-    for (const [i, id] of students.entries()) {
-      const upload = `submissions/${assignment}/${id}_${100 + i}_${100 * week + i + 1}_`;
-      const work = `${RAFTS}/${id === 'jdoe' ? 'throws-on-start' : 'async-loops'}`;
-      for (const file of readdirSync(join(REPO_ROOT, work))) copy(`${work}/${file}`, upload + file);
-      appendFileSync(join(desk, `${upload}raft.ts`), `export const owner = '${id}';\n`);
-    }
+  mkdirSync(join(desk, 'submissions'), { recursive: true });
+  for (const [week, assignment] of ['lab3a', 'lab3b'].entries()) {
+    const uploads = students.flatMap((id, i) => {
+      const work = join(REPO_ROOT, RAFTS, id === 'jdoe' ? 'throws-on-start' : 'async-loops');
+      return readdirSync(work).map((file) => ({
+        name: `${id}_${100 + i}_${100 * week + i + 1}_${file}`,
+        content:
+          readFileSync(join(work, file), 'utf8') +
+          (file === 'raft.ts' ? `export const owner = '${id}';\n` : ''),
+      }));
+    });
+    writeFileSync(join(desk, `submissions/${assignment}.zip`), makeZip(uploads));
+  }
   copy(RAFTS, RAFTS);
   copy('tools/go/example', 'go');
   const settings = /```yaml\n([^]*?)```/.exec(guide)?.[1] ?? '';
@@ -118,7 +126,7 @@ async function freePort(): Promise<number> {
 async function run(desk: string, command: string, { says, more = '', folder = '', serves }: Expected) {
   const args = `${command} ${more}`
     .replace('PORT', String(await freePort()))
-    .replace('CLASS', 'submissions/lab3a')
+    .replace('CLASS', 'submissions/lab3a.zip')
     .replace(
       'FILE.json',
       () => readdirSync(join(desk, '.lockstep/failures')).find((name) => /^raft.*json$/.test(name)) ?? '',

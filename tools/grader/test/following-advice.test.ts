@@ -125,7 +125,7 @@ describe('on Canvas', () => {
     async (to) => {
       toy.write('class/submissions.zip', zipOf(FILES));
       await expect(rows()).rejects.toThrow(
-        /submissions\.zip is a whole class exported from Canvas\. Unpack it/,
+        /submissions\.zip is a whole class exported from Canvas\. Grade that zip/,
       );
       for (const file of FILES) toy.write(`${to}/${file}`);
       expect(readdirSync(toy.in('class'))).toContain('submissions.zip');
@@ -136,6 +136,7 @@ describe('on Canvas', () => {
   test("a newer download next to the old one's files stops the class too", async () => {
     toy.write('class/amesann_101_1_toy.ts');
     toy.write('class/submissions.zip', zipOf(FILES));
-    await expect(rows()).rejects.toThrow('Unpack it');
+    await expect(rows()).rejects.toThrow('Grade that zip');
+    expect((await toy.grade({ paths: ['class/submissions.zip'] })).results.submissions).toHaveLength(2);
   });
 });

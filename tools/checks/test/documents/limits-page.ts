@@ -70,6 +70,7 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
       count(CLASS_ZIP_LIMITS.size.mib, 'MiB'),
     ],
     ["files and folders in a class's zip (the same)", count(CLASS_ZIP_LIMITS.entries)],
+    ["a class's zip, unpacked", count(CLASS_ZIP_LIMITS.size.mib, 'MiB')],
     ['`results.json`, expected scores, or the results of `mutants`', count(RESULTS_LIMIT.mib, 'MiB')],
     ['results in one output folder: one for each submission and test', count(MOST_ROWS)],
     ['a lock file', count(LOCK_LIMIT.mib, 'MiB')],

@@ -42,7 +42,9 @@ export function doubtsOnFolders(
     const inner = join(path, assignment.name);
     const holdsOthers = assignments.some((one) => one !== assignment && existsSync(join(path, one.name)));
     if (holdsOthers && existsSync(inner)) return `${path} has a folder for each assignment. Grade ${inner}.`;
-    const named = assignments.filter(({ name }) => squeeze(name) === squeeze(basename(resolve(path))));
+    const named = assignments.filter(
+      ({ name }) => squeeze(name) === squeeze(basename(resolve(path), '.zip')),
+    );
     const [other] = named;
     if (other === undefined || named.includes(assignment)) return [];
     return (

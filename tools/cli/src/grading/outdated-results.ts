@@ -142,6 +142,7 @@ async function planAgain({ folder, results }: Graded, read: ReadConfig): Promise
     suites: Object.fromEntries(Object.entries(suites).map(([lab, paths]) => [lab, absolute(paths)])),
     below: belowFor(labs, below),
     before: results,
+    out: folder.path,
     withSuites: loadSuites,
   });
 }

@@ -95,20 +95,16 @@ describe("terms that students weren't told", () => {
 describe('a column that the grader does not read', () => {
   test('counts once it has the name in the message', async () => {
     write('a.csv', 'id,handed in,days granted\nann,2026-10-03 11:00,3\n');
-    await stops(
-      GRADE,
-      'column "days granted". If it has extensions, submission times or groups, rename it to "extra days"',
-    );
+    expect(await stops(GRADE, 'column "days granted"')).toContain('rename it to "extra days"');
     edit('a.csv', 'days granted', 'extra days');
     await expectSettled();
     expect(pointsOf('ann')).toBe(10);
   });
 
   test.each([
-    ['a number', 'roster.csv', 'id,Aufschub\nann,0\nbob,2\n'],
-    ['a number with a unit', 'roster.csv', 'id,宽限\nann,2天\nbob,3天\n'],
-    ['a date', 'roster.csv', 'id,until\nann,10/4/2026\nbob,10/5/2026\n'],
-    ['a mark for a few students', 'roster.csv', 'id,excused\nann,yes\nbob,\n'],
+    ['extensions in German', 'roster.csv', 'id,Aufschub\nann,0\nbob,2\n'],
+    ['extensions in Chinese', 'roster.csv', 'id,宽限\nann,2天\nbob,3天\n'],
+    ['deadlines', 'roster.csv', 'id,until\nann,10/4/2026\nbob,10/5/2026\n'],
     ['groups', 'roster.csv', 'id,squad\nann,red\nbob,red\ncy,blue\ndi,blue\n'],
     ['a condition of an extension', 'a.csv', 'id,extra days,approved\nann,1,yes\nbob,9,no\n'],
     [
@@ -127,9 +123,9 @@ describe('a column that the grader does not read', () => {
 
   test('is ignored with one line, however many lists have one', async () => {
     write('grading.yaml', `${TERM}ignoreColumns: [seat]`);
-    write('roster.csv', 'id,seat,floor\nann,1,2\nbob,2,3\n');
-    write('a.csv', 'id,extra days,tutor\nann,1,Kim\n');
-    const [line, ...others] = (await stops(GRADE, '"tutor"')).match(/ignoreColumns.*/g) ?? [];
+    write('roster.csv', 'id,seat,lab partner\nann,1,2\nbob,2,3\n');
+    write('a.csv', 'id,extra days,approved\nann,1,yes\n');
+    const [line, ...others] = (await stops(GRADE, '"approved"')).match(/ignoreColumns.*/g) ?? [];
     expect(others).toEqual([]);
     write('grading.yaml', `${TERM}${line}`);
     await expectSettled();

@@ -1,6 +1,7 @@
 /* Follows "Grading your first class" from top to bottom, with the files and commands on the page. */
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { zipSync } from 'fflate';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli } from './quick-courses.ts';
 
@@ -15,7 +16,7 @@ Al Smith,102,asmith,asmith,A,,
 /** What these commands print on stderr when all is well. Any other line is a warning. */
 const ROUTINE = [
   /^lockstep: building /,
-  /^(grading|checking|results so far|operating system sandbox|bwrap)\b/,
+  /^(grading|checking|results so far|The submissions are unpacked|operating system sandbox|bwrap)\b/,
   /^(Jane Doe|Al Smith|student) /,
   /^(The points go into the column|Canvas applies its own late policy|The export is in) /,
 ];
@@ -44,7 +45,8 @@ test('the guide leads through two weeks without a warning, and stops a grader wi
   for (const [i, command] of commands.entries()) {
     if (command.endsWith('--dry-run')) {
       cli.writeFiles(cwd, { 'lab3a-times.csv': times, 'lab3a-overrides.csv': noOverrides });
-      for (const [n, week] of ['lab3a', 'lab3b'].entries()) handIn(join(cwd, 'submissions', week), n + 1);
+      for (const [n, week] of ['lab3a', 'lab3b'].entries())
+        handIn(join(cwd, 'submissions', `${week}.zip`), n + 1);
     }
     // The guide repeats a command after the complaint.
     if (commands.indexOf(command) < i) write('lab3a-overrides.csv', overrides);
@@ -66,12 +68,15 @@ test('the guide leads through two weeks without a warning, and stops a grader wi
 });
 
 /** A class in Go may hand in TypeScript, which needs no compiler here. */
-function handIn(folder: string, week: number): void {
+function handIn(zip: string, week: number): void {
+  const files: Record<string, Uint8Array> = {};
   const uploads = { doejane_101: 'throws-on-start', smithal_102: 'async-loops' };
   for (const [student, example] of Object.entries(uploads)) {
     const work = join(cli.ROOT, 'examples/submissions/raft', example);
     // Canvas names the files, and so shows that they were on time.
     for (const [i, file] of readdirSync(work).entries())
-      cpSync(join(work, file), join(folder, `${student}_${week}0${i + 1}_${file}`));
+      files[`${student}_${week}0${i + 1}_${file}`] = readFileSync(join(work, file));
   }
+  mkdirSync(dirname(zip), { recursive: true });
+  writeFileSync(zip, zipSync(files));
 }

@@ -2,6 +2,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Submission } from '../formats/submission.ts';
+import { zipOf } from './unpack-class.ts';
 
 /**
  * Returns the latest time at which the platform's download can have been made, in ms since 1970. Returns `undefined`
@@ -11,7 +12,7 @@ export function downloadedByMs(submissions: readonly Submission[]): number | und
   const times = submissions
     .filter(({ platform, isNamedAlone }) => platform !== undefined && isNamedAlone !== true)
     .flatMap(({ handin }) => [...(handin.files?.values() ?? [handin.path])])
-    .flatMap(arrivalsOf);
+    .flatMap((path) => arrivalsOf(zipOf(path) ?? path));
   return times.length === 0 ? undefined : times.reduce((last, one) => Math.max(last, one));
 }
 

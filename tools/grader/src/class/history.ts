@@ -87,12 +87,8 @@ function areAlike(one: Person, other: Person): boolean | undefined {
   return plainKey(one.id) === plainKey(other.id) ? true : undefined;
 }
 
-/** Checks for a student who used late days and is gone, while a new student may be the same person. */
-export function doubtsOnLostDays(
-  { termDays, roster }: Grading,
-  matched: MatchedClass,
-  out: string,
-): string[] {
+/** Checks for a student who used late days and is gone, while a new student has the same name. */
+export function doubtsOnLostDays({ termDays }: Grading, matched: MatchedClass, out: string): string[] {
   const doubts: string[] = [];
   const people = peopleIn(matched);
   const missingFrom = (all: readonly Person[]) => (one: Person) => !all.some((own) => isSamePerson(one, own));
@@ -102,9 +98,7 @@ export function doubtsOnLostDays(
     if (results === undefined) continue;
     const added = people.filter(missingFrom(studentsOf(results).map(({ student }) => student)));
     for (const old of gone) {
-      const same = added.find((one) => areAlike(old, one));
-      // Without a roster, students come and go with their submissions.
-      const now = same ?? added.find((one) => areAlike(old, one) ?? roster.some(({ id }) => id === one.id));
+      const now = added.find((one) => areAlike(old, one));
       if (now === undefined) continue;
       const doubt =
         `${labelOf(old)} used late days or hours in ${shown(resolve(out, earlier))}, but isn't in this class, and ` +
@@ -166,8 +160,11 @@ function peopleIn({ identities, absent }: MatchedClass): Person[] {
 }
 
 /** Checks for extra late days that fit nobody. Without a roster, the student may only have handed in nothing. */
-export function doubtOnExtraDays({ termDays, roster }: Grading, matched: MatchedClass): string[] {
-  const people = peopleIn(matched);
+export function doubtOnExtraDays(
+  { termDays, roster, leavers = [] }: Grading,
+  matched: MatchedClass,
+): string[] {
+  const people = [...peopleIn(matched), ...leavers];
   const unknown = (termDays?.extra ?? []).filter((one) => !people.some((own) => isSamePerson(one, own)));
   if (unknown.length === 0) return [];
   const who = unknown.map(({ id }) => id).join(', ');

@@ -9,6 +9,8 @@ import { exportNameOf, readExportNames, type ExportName } from '../formats/expor
 import { METADATA, readGradescope, readAutograder } from './gradescope.ts';
 import { platformIdOf } from './other-list.ts';
 import { importsOf } from './renamed-files.ts';
+import { refuseGarbledNames } from './garbled-names.ts';
+import { unpackClass } from './unpack-class.ts';
 import type { Person, Submission } from '../formats/submission.ts';
 
 export type { Person, Submission };
@@ -25,8 +27,8 @@ export class NothingToGrade extends Error {
 }
 
 /**
- * Finds the submissions at these paths. An archive is one submission, and so is a folder with a lab's entry file. Any
- * other folder is a class, with one submission per student.
+ * Finds the submissions at these paths. A folder with a lab's entry file is one submission, and so is an archive,
+ * unless it's a platform's download. That and any other folder is a class, with one submission per student.
  *
  * @param chosen the labs to grade. By default, every lab whose entry file is in some submission.
  * @throws {@link NothingToGrade}
@@ -96,13 +98,10 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
   const absolute = resolve(path);
   const stats = lstatSync(absolute, { throwIfNoEntry: false });
   if (stats === undefined) throw new NothingToGrade(`There is no folder or archive ${path}.`);
-  if (stats.isFile() && ARCHIVE_NAME.test(path)) {
-    const platform = platformOfArchive(absolute);
-    if (platform === undefined) return [alone(absolute)];
-    throw new NothingToGrade(
-      `${path} is a whole class exported from ${platform}. Unpack it and grade the folder.`,
-    );
-  }
+  if (stats.isFile() && ARCHIVE_NAME.test(path))
+    return platformOfArchive(absolute) === undefined
+      ? [alone(absolute)]
+      : classIn(unpackClass(absolute), labs);
   if (stats.isFile() && (/\.m?ts$/i.test(path) || isOtherSource(path.toLowerCase())))
     return [singleFile(absolute, labs)];
   if (!stats.isDirectory()) {
@@ -111,7 +110,13 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
   if (labs.some((lab) => holdsWork(absolute, lab)) || readAutograder(absolute) !== undefined)
     return [alone(absolute, archiveWithin(absolute))];
   if (isOfOneStudent(absolute)) return [alone(absolute, archiveWithin(absolute))];
-  const folder = classWithin(absolute, labs);
+  return classIn(absolute, labs);
+}
+
+function classIn(outer: string, labs: readonly LabInfo[]): Submission[] {
+  refuseGarbledNames(outer);
+  const folder = classWithin(outer, labs);
+  refuseGarbledNames(folder);
   refusePackedClass(folder);
   return new ClassFolder(folder, labs).submissions();
 }
@@ -125,8 +130,8 @@ function refusePackedClass(folder: string): void {
   const [first] = paths;
   if (first === undefined || paths.some((path) => platformOfArchive(path) === undefined)) return;
   throw new NothingToGrade(
-    `${relative(process.cwd(), first)} is a whole class exported from ${platformOfArchive(first)}. Unpack it in ` +
-      'that folder. If you already have, move it out of the folder.',
+    `${relative(process.cwd(), first)} is a whole class exported from ${platformOfArchive(first)}. Grade that ` +
+      'zip instead of its folder, or move it out of the folder.',
   );
 }
 

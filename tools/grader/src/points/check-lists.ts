@@ -28,7 +28,7 @@ export function checkLists(
     if (meant.length !== 1 && !(meant.length === 0 && hasUnknownOthers)) {
       const [why, who] =
         meant.length === 0
-          ? ['who is not in the class', meantPerhaps(student, identities)]
+          ? ['who is not in the class', `${meantPerhaps(student, identities)} Correct or remove the line.`]
           : ['which matches several students', ` Use one of their ids: ${idsOf(meant).join(', ')}.`];
       throw new BadGrading(`An override is for "${student}", ${why}.${who}`);
     }

@@ -20,7 +20,7 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
     )
     .argument(
       '<path...>',
-      'individual submissions, or a folder with a whole class, such as an unpacked download from ' +
+      'individual submissions, a folder with a whole class, or the zip that you downloaded from ' +
         'Canvas, Moodle, Blackboard, Brightspace or Gradescope',
     )
     .option(
