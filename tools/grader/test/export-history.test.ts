@@ -1,7 +1,13 @@
 import { parse } from 'csv-parse/sync';
 import { statSync, utimesSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { exportResults, readExportHistory, writeExportHistory, type Results } from '../src/index.ts';
+import {
+  exportResults,
+  readExportHistory,
+  writeExportHistory,
+  type Results,
+  type SubmissionResult,
+} from '../src/index.ts';
 import { ToyClass } from './helpers.ts';
 
 /** The cells or points of the students 1, 2 and 3. A student without points is held. */
@@ -190,6 +196,59 @@ describe('an export', () => {
     download(10, 10, 10);
     expect(exported([0, 0, 0])).toEqual([0, 0, 0]);
   });
+});
+
+describe('a cell without points', () => {
+  /** Changes the first student's row, as a new grading would. */
+  function regrade(changes: Partial<SubmissionResult>): void {
+    graded = {
+      ...graded,
+      submissions: graded.submissions.map((row, i) => (i === 0 ? { ...row, ...changes } : row)),
+    };
+  }
+  const lab = { lab: 'toy', points: 0, possible: 15, tests: [] };
+  const handIn = (hash: string): void => regrade({ labs: [{ ...lab, status: 'graded', hash }] });
+
+  test.each([
+    ['is filled in for a new attempt', _, 12],
+    ["is kept if it's a person's 0 for earlier work", 0, _],
+  ])('%s', (_about, cell, points) => {
+    download();
+    exported([10, 10, 10]);
+    handIn('second attempt');
+    download(cell, 10, 10);
+    expect(exported([12, 10, 10])).toEqual([points, _, _]);
+  });
+
+  test('is filled in if it had its 0 before the work arrived', () => {
+    regrade({ labs: [{ ...lab, status: 'missing' }] });
+    download(0);
+    exported([_, 10, 10]);
+    handIn('late work');
+    download(0, 10, 10);
+    expect(exported([12, 10, 10])).toEqual([12, _, _]);
+  });
+
+  test("needs one flag if its 0 may be Canvas's for missing work, and that flag replaces nothing else", () => {
+    regrade({ exportName: 's_LATE_1_9_toy.ts' });
+    download(0, 0, 7);
+    expect(exported([10, 10, 10])).toEqual([_, _, _]);
+    expect(said).toMatch(
+      /late work already has a 0: S1 [^\n]*\n.*policy for missing work.*--overwrite zeros/,
+    );
+    expect(exported([10, 10, 10], 'zeros')).toEqual([10, _, _]);
+  });
+});
+
+test("the platform's own deduction is no reason to send the same points again, or to blame somebody", () => {
+  const latePolicy = 'dueMs 0, zone UTC, deductedBy platform';
+  graded = { ...graded, labs: graded.labs.map((lab) => ({ ...lab, latePolicy })) };
+  download();
+  exported([10, 10, 10]);
+  download(9, 9, 10);
+  expect(exported([10, 12, 10])).toEqual([_, _, _]);
+  expect(said).toMatch(/late penalty or a person lowered them after an export: S2 \([^)]*\)\./);
+  expect(said).not.toContain('S1');
 });
 
 test('an export says which held students still have points from an earlier one', () => {

@@ -1,5 +1,6 @@
 import { roundPoints, sum, testsOf } from '@lockstep/runs';
 import type { TestInfo } from '@lockstep/test-harness/runner';
+import { BadGrading } from '../formats/bad-grading.ts';
 import { lastFitting, patternsOf } from '../formats/patterns.ts';
 import type { GradingConfig, LabConfig } from '../formats/schema.ts';
 import type { Terms } from '../formats/terms.ts';
@@ -21,6 +22,11 @@ export function termsOfPlan(plan: LabPlan, config: GradingConfig, goEdition: str
   const goTests = namesTests ? (plan.otherTests ?? []) : [];
   const points = pointsOf(publicTests);
   const goPoints = pointsOf(goTests);
+  const late = plan.late ?? latePolicy(config.late);
+  if (late?.deductedBy === 'platform' && (config.termLateDays ?? config.termLateHours) !== undefined)
+    throw new BadGrading(
+      `The platform would also charge for the term's free late days or hours. Remove those, or set "deductedBy: lockstep".`,
+    );
   return {
     catalogue: plan.catalogue,
     total: totalOf(tests),
@@ -37,7 +43,7 @@ export function termsOfPlan(plan: LabPlan, config: GradingConfig, goEdition: str
     layers: plan.layers,
     goEdition: goEdition ?? null,
     lostRuns: config.limits?.lostRuns ?? null,
-    ...lateTerms(plan.late ?? latePolicy(config.late)),
+    ...lateTerms(late),
     termLateDays: config.termLateDays?.days ?? null,
     termLateHours: config.termLateHours?.hours ?? null,
   };

@@ -1,6 +1,8 @@
 /*
  * An export may replace only what Lockstep wrote. We never see an import, so we remember the last export of each cell,
  * and compare it with the next download of the gradebook.
+ *
+ * A cell without points says nothing about work that came later. So we also remember which work each cell was for.
  */
 import { writeWhole } from '@lockstep/files';
 import { toJson } from '@lockstep/runs';
@@ -25,6 +27,8 @@ const cellSchema = z.strictObject({
   before: z.number().nullable(),
   /** All values that were exported for that download, oldest first. Any of those files may have been imported. */
   written: z.array(z.number()),
+  /** Identifies the student's work at that time, or is `null` if there was none. */
+  work: z.string().nullable().exactOptional(),
   /** If the cell still holds `before`, that may be only because nobody imported the export. */
   isPending: z.boolean(),
 });
@@ -66,10 +70,17 @@ export interface DownloadedColumn {
   readonly decimals: number;
 }
 
+/** The points for a cell. */
+export interface Grade {
+  readonly points: number;
+  /** Identifies the work that earned them, or is `null` if there is none. */
+  readonly work: string | null;
+}
+
 /**
  * What an export may do with a cell.
  *
- * - `write`: it's empty, or has our points.
+ * - `write`: it's empty, has our points, or has a 0 from before the student handed in.
  * - `same`: it has the right points, although the platform shows them rounded.
  * - `changed`: somebody changed it after our export.
  * - `foreign`: it has points, and we never wrote any.
@@ -95,7 +106,9 @@ export class ColumnHistory {
     this.#export = history.reduce((last, cell) => Math.max(last, cell.export), 0) + 1;
     this.#otherColumns = history.filter(({ column }) => column !== now.column);
     const own = history.filter(({ column }) => column === now.column);
-    const changes = own.filter((cell) => !this.#shows(cell.before, cell.written.at(-1)));
+    const changes = own.filter(
+      ({ before, written }) => written.length > 0 && !this.#shows(before, written.at(-1)),
+    );
     const hasArrived = ({ student, written }: WrittenCell): boolean =>
       this.#shows(now.points.get(student), written.at(-1));
     // One change that has arrived proves that its whole file was imported.
@@ -120,10 +133,13 @@ export class ColumnHistory {
   }
 
   /** Decides whether a student's cell may get these points. */
-  verdict(student: string, points: number): CellVerdict {
+  verdict(student: string, { points, work }: Grade): CellVerdict {
     const [shown = null, last] = [this.#now.points.get(student), this.#cells.get(student)];
     if (shown === points) return 'write';
-    if (last === undefined) return shown === null ? 'write' : 'foreign';
+    // Moodle empties the cell for a new attempt, and Canvas keeps its 0 for missing work when the work arrives.
+    const hasNewWork = last?.work !== undefined && work !== null && work !== last.work;
+    if (hasNewWork && (shown === null || (shown === 0 && last.work === null))) return 'write';
+    if (last === undefined || last.written.length === 0) return shown === null ? 'write' : 'foreign';
     // Somebody may have typed the rounded number, and we have nothing new to write.
     if (last.written.every((one) => one === points) && this.#shows(shown, points)) return 'same';
     if (last.written.some((one) => this.#shows(shown, one))) return 'write';
@@ -140,6 +156,16 @@ export class ColumnHistory {
     return this.#now.points.get(student) === points && !mayHaveChanged;
   }
 
+  /** True if the cell has fewer points than our last export gave it. */
+  isLowered(student: string): boolean {
+    return (this.#now.points.get(student) ?? Infinity) < (this.lastWritten(student) ?? 0);
+  }
+
+  /** The points of the last export that had this cell. */
+  lastWritten(student: string): number | undefined {
+    return this.#cells.get(student)?.written.at(-1);
+  }
+
   /** Returns our points that the cell has, or will have once the last export of this download is imported. */
   standing(student: string): number | undefined {
     const { download, written = [] } = this.#cells.get(student) ?? {};
@@ -148,21 +174,32 @@ export class ColumnHistory {
   }
 
   /** Notes that the export writes these points. */
-  record(student: string, points: number): void {
-    const { column, download } = this.#now;
+  record(student: string, grade: Grade): void {
     const last = this.#cells.get(student);
-    const earlier = last?.download === download ? last.written : [];
-    if (earlier.at(-1) === points) return;
+    const earlier = last?.download === this.#now.download ? last.written : [];
+    if (earlier.at(-1) === grade.points) return;
+    // Permission to overwrite somebody's points holds for one export.
+    const isPending = this.verdict(student, grade) === 'write';
+    this.#set(student, { written: [...earlier, grade.points], work: grade.work, isPending });
+  }
+
+  /** Notes that the student has no work. If somebody else gave them a 0, it's then known to be for missing work. */
+  recordAbsence(student: string): void {
+    if (this.#now.points.get(student) === 0 && !this.#cells.has(student))
+      this.#set(student, { written: [], work: null, isPending: false });
+  }
+
+  #set(student: string, cell: Pick<WrittenCell, 'written' | 'work' | 'isPending'>): void {
+    const { column, download, points } = this.#now;
+    const before = points.get(student) ?? null;
     this.#cells.set(student, {
       column,
       student,
       download,
       export: this.#export,
       atMs: this.#nowMs,
-      before: this.#now.points.get(student) ?? null,
-      written: [...earlier, points],
-      // Permission to overwrite somebody's points holds for one export.
-      isPending: this.verdict(student, points) === 'write',
+      before,
+      ...cell,
     });
   }
 

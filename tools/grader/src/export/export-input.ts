@@ -25,6 +25,8 @@ export interface ExportInput {
   readonly encoding?: string;
   /** The headers that the settings name. */
   readonly columns?: RosterColumns;
+  /** True if the teacher has said who deducts for lateness. Otherwise Canvas and Moodle get no penalized grade. */
+  readonly hasDeductor?: boolean;
   /** What earlier exports wrote. Without it, an export fills in only empty cells. */
   readonly history?: ExportHistory;
   /** The students whose points are replaced whoever wrote them, or `['all']`. */

@@ -1,38 +1,34 @@
-/* Decides for each student of a gradebook whether their cell gets points, and names those who are left out. */
-import { roundPoints, shortPoints } from '@lockstep/runs';
-import { evidenceInList } from '../class/evidence.ts';
+/* Fills in one column of a gradebook, and names the students who are left out. */
+import { shortPoints } from '@lockstep/runs';
 import { hasName, personFinder, type KnownPerson } from '../config/find-people.ts';
 import { findInRoster, type RosterEntry } from '../config/roster.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { Results, SubmissionResult } from '../formats/results.ts';
 import type { Person } from '../formats/submission.ts';
-import { parseAmount, type TableRow } from '../formats/tables.ts';
+import type { TableRow } from '../formats/tables.ts';
 import { byMember } from '../points/members.ts';
+import {
+  gradeFor,
+  isAbsent,
+  notesOnRefusals,
+  obstacleInCell,
+  obstacleToImport,
+  pointsIn,
+  verdictOn,
+  type Refusal,
+  type Target,
+} from './cell-rules.ts';
 import { labOfColumn, type Column } from './column-lab.ts';
 import { ColumnHistory, type CellVerdict, type ExportHistory } from './export-history.ts';
 import type { ExportInput, GradebookChange } from './export-input.ts';
 import type { Gradebook } from './gradebook.ts';
 import { notesOnHeld } from './held.ts';
-import { hasNewerWork } from './newer-work.ts';
 import { selectLabs } from './select-labs.ts';
 
-/** The placeholders that platforms write in a cell without points. */
-const NO_POINTS = /^[-–—]?$/;
-/** Blackboard's placeholder for work that has been handed in. */
-const UNGRADED = /^needs (grading|marking)/i;
 /** The value of `--overwrite` that stands for every student. */
 const ALL = 'all';
-
-/** The column that gets the points. */
-export interface Target extends Column {
-  readonly header: string;
-  /** Identifies the column in later downloads. */
-  readonly key: string;
-  /** How many decimals the platform shows, if it may round our two. */
-  readonly decimals?: number;
-  /** True if the platform skips points above the maximum. */
-  readonly isCapped?: boolean;
-}
+/** The value that stands for the students whose late work has a 0 that we didn't write. */
+const ZEROS = 'zeros';
 
 /** A column with its new points. */
 export interface Filled {
@@ -43,66 +39,49 @@ export interface Filled {
   readonly history: ExportHistory;
 }
 
-type Verdict = CellVerdict | 'no-number' | 'has-work' | 'newer-work' | 'above-maximum';
-
-const TO_OVERWRITE =
-  'To replace points that are in the gradebook, add --overwrite with an id, or with "all".';
-
-const TO_DOWNLOAD =
-  "Download the submissions again. If the platform's list has their times, put today's copy under `roster`. Then " +
-  'grade again.';
-
-/** Why the cell of a settled grade is left alone. */
-const LEFT_ALONE: Readonly<Record<Exclude<Verdict, 'write' | 'same'>, (students: string) => string>> = {
-  changed: (students) => `Left unchanged, because somebody changed them after an export: ${students}.`,
-  foreign: (students) => `Left unchanged, because Lockstep didn't write these points: ${students}.`,
-  unclear: (students) =>
-    `Left unchanged, because their last export wasn't imported, or somebody undid it: ${students}.`,
-  'no-number': (students) => `Left unchanged, because their cell isn't a number: ${students}.`,
-  'has-work': (students) =>
-    `Left unchanged: ${students}. The grader found no work from them, but the gradebook shows points or a submission.`,
-  'newer-work': (students) =>
-    `Left unchanged, because the platform has a newer submission than the graded one: ${students}.`,
-  'above-maximum': (students) =>
-    `Left unchanged, because the platform takes no points above the maximum: ${students}.`,
-};
-
 /** Puts the settled grades into a column. Throws {@link BadGrading}. */
 export function fillColumn(input: ExportInput, book: Gradebook, column: Target): Filled {
   const target = { ...column, possible: maximumOf(column, input) };
   const { results, notes } = resultsFor(input, target);
   const { byEntry, unknown } = match(input, book, byMember(results));
-  const textOf = ({ rows: [first = 0] }: RosterEntry): string =>
-    book.table.rows[first]?.[target.header] ?? '';
-  const history = historyOf(input, book, target, textOf);
-  const overwritten = overwrittenIn(book, input.overwrite);
+  const history = historyOf(input, book, target);
+  const isOverwritten = overwrittenIn(book, input.overwrite);
   const filled = new Map<number, string>();
   const changes: GradebookChange[] = [];
-  const left = new Map<keyof typeof LEFT_ALONE, string[]>();
+  const left = new Map<Refusal, string[]>();
   const doubted: RosterEntry[] = [];
   for (const entry of book.roster) {
     const result = byEntry.get(entry);
     if (result?.status === 'not-graded') doubted.push(entry);
+    if (result?.status === 'not-graded' && isAbsent(result)) history.recordAbsence(entry.id);
     if (result?.status !== 'graded') continue;
-    const [student, before, points] = [entry.name ?? entry.id, textOf(entry), scaled(result, target)];
+    const cell = { entry, row: rowOf(book, entry), result };
+    const [student, before, grade] = [
+      entry.name ?? entry.id,
+      cell.row[target.header] ?? '',
+      gradeFor(cell, target),
+    ];
     const hasNamesake = book.roster.some((other) => other !== entry && other.name === student);
     const change = { student: hasNamesake ? `${student} (${entry.id})` : student, before };
+    const byHistory = verdictOn(cell, target, history, input);
+    const isForced = isOverwritten(entry, byHistory);
+    // Writing the same points again could only undo what somebody has typed since the download.
+    const isSent = isForced || !history.hasAlready(entry.id, grade.points);
     const verdict =
-      obstacle(entry, result, before, target) ??
-      (hasNewerWork(entry, result, input) ? 'newer-work' : undefined) ??
-      (overwritten.has(entry) ? 'write' : history.verdict(entry.id, points));
+      obstacleInCell(cell, target, input) ??
+      (isSent ? obstacleToImport(cell, target, input) : undefined) ??
+      (isForced ? 'write' : byHistory);
     if (verdict === 'newer-work' || verdict === 'has-work') doubted.push(entry);
     if (verdict === 'write') {
-      if (target.possible === 0 && points > 0) throw hasNoMaximum(book, target, result);
-      // Writing the same points again could only undo what somebody has typed since the download.
-      if (!history.hasAlready(entry.id, points) || overwritten.has(entry))
-        for (const row of entry.rows) filled.set(row, String(points));
-      history.record(entry.id, points);
-      changes.push({ ...change, after: String(points) });
+      if (target.possible === 0 && grade.points > 0) throw hasNoMaximum(book, target, result);
+      if (isSent) for (const row of entry.rows) filled.set(row, String(grade.points));
+      history.record(entry.id, grade);
+      changes.push({ ...change, after: String(grade.points) });
     } else if (verdict === 'same') changes.push({ ...change, after: before });
     else {
-      const label = `${student} (${entry.id}: ${before || '–'}, Lockstep: ${points})`;
-      left.getOrInsert(verdict, []).push(label);
+      left
+        .getOrInsert(verdict, [])
+        .push(`${student} (${entry.id}: ${before || '–'}, Lockstep: ${grade.points})`);
       changes.push(change);
     }
   }
@@ -111,9 +90,7 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
     `The points go into the column "${target.header}".`,
     ...notesOnScale([...byEntry.values()], target),
     ...notesOnUnmatched(book, unknown, without),
-    ...left.entries().map(([verdict, students]) => LEFT_ALONE[verdict](students.join(', '))),
-    ...(left.has('changed') || left.has('foreign') || left.has('unclear') ? [TO_OVERWRITE] : []),
-    ...(left.has('newer-work') || left.has('has-work') ? [TO_DOWNLOAD] : []),
+    ...notesOnRefusals(left),
     ...notesOnHeld(results, input.speech),
     ...notesOnStanding(doubted, history),
   );
@@ -124,16 +101,20 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
   return { rows, changes, notes, history: history.history };
 }
 
+function rowOf({ table }: Gradebook, { rows: [first = 0] }: RosterEntry): TableRow {
+  return table.rows[first] ?? {};
+}
+
 /** Compares the column with what earlier exports wrote. Refuses a download that is too old for that. */
 function historyOf(
   { history: earlier = [] }: ExportInput,
-  { file, roster, download }: Gradebook,
-  { key: column, decimals = 2 }: Target,
-  textOf: (entry: RosterEntry) => string,
+  book: Gradebook,
+  { key: column, header, decimals = 2 }: Target,
 ): ColumnHistory {
+  const { file, roster, download } = book;
   const points = new Map<string, number | null>();
   for (const entry of roster) {
-    const shown = pointsIn(textOf(entry));
+    const shown = pointsIn(rowOf(book, entry)[header] ?? '');
     if (shown !== undefined) points.set(entry.id, shown);
   }
   const history = new ColumnHistory(earlier, { column, download, points, decimals });
@@ -143,31 +124,6 @@ function historyOf(
         'gradebook again.',
     );
   return history;
-}
-
-/** Returns `null` for an empty cell, and `undefined` for text such as `EX` (excused), a letter or a percentage. */
-function pointsIn(text: string): number | null | undefined {
-  // Blackboard shows the points of an earlier attempt as `Needs Grading(20.00)`.
-  const points = UNGRADED.test(text) ? (/\((.*)\)/.exec(text)?.[1] ?? '') : text;
-  return NO_POINTS.test(points) ? null : parseAmount(points);
-}
-
-/** Finds a reason to leave a cell alone that `--overwrite` doesn't lift. */
-function obstacle(
-  entry: RosterEntry,
-  result: SubmissionResult,
-  before: string,
-  target: Target,
-): Verdict | undefined {
-  if (pointsIn(before) === undefined) return 'no-number';
-  const showsWork = /[1-9]/.test(before) || UNGRADED.test(before) || evidenceInList(entry) !== undefined;
-  if (isAbsent(result) && showsWork) return 'has-work';
-  return target.isCapped === true && scaled(result, target) > target.possible ? 'above-maximum' : undefined;
-}
-
-function scaled({ points, possible }: SubmissionResult, target: Target): number {
-  const exact = target.possible > 0 && possible > 0 ? (points / possible) * target.possible : points;
-  return Math.round(roundPoints(exact) * 100) / 100;
 }
 
 /** `--out-of` is only for a column without a maximum. */
@@ -203,16 +159,20 @@ function notesOnScale(rows: readonly SubmissionResult[], { possible: there }: Ta
     .map((here) => `Points are converted: ${here} points in Lockstep are ${there} in the gradebook.`);
 }
 
-/** The students of `--overwrite`. */
-function overwrittenIn({ file, roster }: Gradebook, typed: readonly string[] = []): Set<RosterEntry> {
-  if (typed.includes(ALL)) return new Set(roster);
-  return new Set(
-    typed.map((student) => {
+/** Returns a test for the cells that `--overwrite` names. */
+function overwrittenIn(
+  { file, roster }: Gradebook,
+  typed: readonly string[] = [],
+): (entry: RosterEntry, verdict: CellVerdict | Refusal) => boolean {
+  if (typed.includes(ALL)) return () => true;
+  const named = typed
+    .filter((student) => student !== ZEROS)
+    .map((student) => {
       const entry = findInRoster(roster, [student]);
       if (entry !== undefined) return entry;
       throw new BadGrading(`"${student}" isn't exactly one student in ${file}. Give --overwrite their id.`);
-    }),
-  );
+    });
+  return (entry, verdict) => named.includes(entry) || (verdict === 'late-zero' && typed.includes(ZEROS));
 }
 
 /** The results that belong in this column: those of one lab, or the total. */
@@ -282,12 +242,6 @@ function notesOnUnmatched(
 /** A group's aliases don't say which member they belong to, so each member gets all of them. */
 function peopleOf({ name, students = [{ id: name }], aliases = [] }: SubmissionResult): KnownPerson[] {
   return students.map((student) => ({ ...student, aliases }));
-}
-
-/** True if the row shows that the student handed in nothing, and has no override. */
-function isAbsent({ status, labs, override, exportName }: SubmissionResult): boolean {
-  const isEmpty = labs.every((lab) => lab.status === 'missing' && lab.override === undefined);
-  return status === 'graded' && override === undefined && exportName === undefined && isEmpty;
 }
 
 /** Chooses between two results for the same student. If either isn't graded, the gradebook gets no score. */

@@ -138,17 +138,7 @@ function columnMissing(problem: string, others: readonly string[]): BadGrading {
   );
 }
 
-/**
- * Returns the header line and the rows' cells, with formulas escaped.
- *
- * @param verbatim the columns that the platform imports again, and that an apostrophe would change.
- */
-export function linesOf(
-  headers: readonly string[],
-  rows: readonly TableRow[],
-  verbatim: readonly string[] = [],
-): (readonly string[])[] {
-  const cellOf = (header: string, text = ''): string =>
-    verbatim.includes(header) ? text : spreadsheetText(text);
-  return [headers, ...rows.map((row) => headers.map((header) => cellOf(header, row[header])))];
+/** Returns the header line and the rows' cells, with formulas escaped. */
+export function linesOf(headers: readonly string[], rows: readonly TableRow[]): (readonly string[])[] {
+  return [headers, ...rows.map((row) => headers.map((header) => spreadsheetText(row[header] ?? '')))];
 }

@@ -4,9 +4,13 @@ import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { headerFor } from '../config/roster-columns.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
-import { participantNumber, worksheetLayout, type WorksheetLayout } from '../formats/moodle-worksheet.ts';
+import {
+  isLocked,
+  participantNumber,
+  worksheetLayout,
+  type WorksheetLayout,
+} from '../formats/moodle-worksheet.ts';
 import type { TableRow } from '../formats/tables.ts';
-import { parseMoment } from '../time/moments.ts';
 import { meansWork, namesLab } from './column-lab.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { fillColumn } from './fill-column.ts';
@@ -24,6 +28,7 @@ export function fillMoodleWorksheet(input: ExportInput): Exported {
   const { grade, maximum } = gradeColumns(download, layout, input.column);
   const { id = [], name = [], email = [], handedIn = [] } = layout ?? {};
   const book = new Gradebook(input, download, { id, name, email, handedIn });
+  const { changeable, gradedAt, comments } = layout ?? columnsByName(table.headers);
   const most = table.rows[book.roster[0]?.rows[0] ?? 0]?.[maximum] ?? '';
   const possible = book.amount(most, maximum);
   if (possible === 0) throw takesNoPoints(file);
@@ -38,10 +43,27 @@ export function fillMoodleWorksheet(input: ExportInput): Exported {
     possible,
     decimals: decimalsIn([most, ...table.rows.map((row) => row[grade] ?? '')]),
     isCapped: true,
+    canDeduct: true,
+    isLocked: (row) => isLocked(row[changeable] ?? ''),
   });
-  const dated = layout === undefined ? rows : rows.map((row) => withPlainTime(row, layout.gradedAt, file));
-  const lines = [table.titles, ...linesOf(table.headers, dated, layout?.comments).slice(1)];
+  // The worksheet has only a comment's plain text, and importing that would replace the formatted comment.
+  const isSent = (header: string): boolean => !comments.includes(header);
+  const titles = table.titles.filter((_, i) => isSent(table.headers[i] ?? ''));
+  const dated = rows.map((row) => withDownloadTime(row, gradedAt, file));
+  const lines = [titles, ...linesOf(table.headers.filter(isSent), dated).slice(1)];
   return { ...filled, notes: [...filled.notes, SKIPS_ROWS], content: stringify(lines) };
+}
+
+/** If the teacher has deleted or moved some columns, we find the others only in English. */
+function columnsByName(
+  headers: readonly string[],
+): Pick<WorksheetLayout, 'changeable' | 'gradedAt' | 'comments'> {
+  const named = (title: string): string => headerFor(headers, [title]) ?? title;
+  return {
+    changeable: named('Grade can be changed'),
+    gradedAt: named('Last modified (grade)'),
+    comments: [named('Feedback comments')],
+  };
 }
 
 /** If the teacher has deleted some columns, only the header shows the grade. The maximum still follows it. */
@@ -78,15 +100,13 @@ function decimalsIn(numbers: readonly string[]): number {
 }
 
 /**
- * Moodle skips a row if its grade is newer than this cell, but can read the time only in English or in ISO form. If we
- * can't read it either, the time of the download serves the same purpose.
+ * Moodle skips a row if its grade is newer than this cell. It writes the time in the teacher's language and zone, but
+ * reads it in English and in the site's zone. The time of the download, in UTC, means the same to every site.
  */
-function withPlainTime(row: TableRow, header: string, file: string): TableRow {
-  const text = row[header] ?? '-';
-  if (text === '-') return row;
-  const iso = (ms: number): string => new Date(ms).toISOString().slice(0, 19).replace('T', ' ');
-  const localMs = parseMoment(text, 'Z');
-  return { ...row, [header]: localMs === undefined ? `${iso(statSync(file).mtimeMs)} UTC` : iso(localMs) };
+function withDownloadTime(row: TableRow, header: string, file: string): TableRow {
+  if ((row[header] ?? '-') === '-') return row;
+  const time = statSync(file).mtime.toISOString().slice(0, 19).replace('T', ' ');
+  return { ...row, [header]: `${time} UTC` };
 }
 
 /** Refuses a worksheet unless its name, its ids or the teacher's `--column` show that it's this assignment's. */

@@ -28,10 +28,6 @@ const CANVAS_STUDENT = [
 /** Columns that Canvas calculates itself. */
 const CANVAS_TOTAL = /\b(current|final|override) (score|points|grade)\b/i;
 
-const CANVAS_DEDUCTS_TOO =
-  'Canvas applies its own late policy to imported points. If grading.yaml has a late penalty, turn that policy off, ' +
-  'or late work loses points twice.';
-
 /** Fills in a Canvas gradebook. Keeps only the student columns and the assignment's column. */
 export function fillCanvasGradebook(input: ExportInput): Exported {
   const list = new Gradebook(input, readGradebook(input, 'Canvas'));
@@ -73,10 +69,9 @@ export function fillCanvasGradebook(input: ExportInput): Exported {
     title: column,
     others,
     possible: most,
+    canDeduct: true,
   });
-  const hasPenalty = input.results.submissions.some(({ late }) => late !== undefined);
-  const notes = [...filled.notes, ...(hasPenalty ? [CANVAS_DEDUCTS_TOO] : [])];
-  return { ...filled, notes, content: stringify(linesOf([...students, column], [...above, ...rows])) };
+  return { ...filled, content: stringify(linesOf([...students, column], [...above, ...rows])) };
 }
 
 /** The columns that Blackboard needs besides the assignment's. It matches students by username. */

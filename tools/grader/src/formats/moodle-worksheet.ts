@@ -22,6 +22,8 @@ export interface WorksheetLayout {
   readonly grade: string;
   /** Missing if the assignment is graded on a scale, or not at all. */
   readonly maximum: string | undefined;
+  /** "Grade can be changed". */
+  readonly changeable: string;
   readonly handedIn: string | undefined;
   readonly gradedAt: string;
   /** The teacher's feedback, which Moodle imports again. */
@@ -54,12 +56,22 @@ export function worksheetLayout({ headers, rows }: Table): WorksheetLayout | und
       ...studentColumns(columns.slice(1, columns.indexOf(grade))),
       grade: grade.header,
       maximum: maximum?.header,
+      changeable: changeable.header,
       handedIn: gradedAt === firstTime ? undefined : firstTime.header,
       gradedAt: gradedAt.header,
       comments: headers.slice(columns.indexOf(gradedAt) + 1),
     };
   }
   return undefined;
+}
+
+/** Moodle's "No", in its most common languages. */
+const NO =
+  /^(?:no|non|não|nein|nee|nej|nei|nie|ne|nem|nu|ei|hayır|нет|ні|не|όχι|لا|לא|خیر|tidak|không|ไม่|否|いいえ|아니[오요])$/iu;
+
+/** True if a cell under "Grade can be changed" says that Moodle would skip the row. */
+export function isLocked(changeable: string): boolean {
+  return NO.test(changeable);
 }
 
 /** Returns the number in a worksheet's id, such as `参加者101`. */

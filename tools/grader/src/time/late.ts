@@ -23,6 +23,8 @@ export interface LatePolicy {
   readonly freeHours?: number;
   /** The last late day on which work still earns points. */
   readonly lastDay?: number;
+  /** Present if the platform deducts the penalty. The rules above then only tell students what to expect. */
+  readonly deductedBy?: 'platform';
 }
 
 /** How late a submission is, and what that costs. */
@@ -89,12 +91,16 @@ export function withClockChange(policy: LatePolicy, handedIn: string): LatePolic
   return { ...policy, zone: zoneWithChange(policy.zone, policy.dueMs, ms, offsetMs) };
 }
 
-/** Calculates the late days and their cost. A late day ends at the same local time as the deadline. */
+/**
+ * Calculates the late days and their cost. A late day ends at the same local time as the deadline. If the platform
+ * deducts, it also decides what is late, so no time costs anything here.
+ */
 export function lateness(handedInMs: number, extraDays: number, policy: LatePolicy): Lateness {
   const { zone, graceMinutes, freeDays, freeHours, penaltyPerDay, penaltyPerHour } = policy;
   const { maxPenalty = 100, lastDay = Infinity } = policy;
   const dueMs = addDays(policy.dueMs, extraDays, zone);
-  if (handedInMs - dueMs <= graceMinutes * 60_000) return { days: 0, charged: 0, factor: 1 };
+  const isInTime = handedInMs - dueMs <= graceMinutes * 60_000;
+  if (isInTime || policy.deductedBy === 'platform') return { days: 0, charged: 0, factor: 1 };
   const daysUntil = (ms: number): number => {
     let days = Math.max(0, Math.floor((ms - dueMs) / DAY_MS));
     while (ms > addDays(dueMs, days, zone)) days++;
@@ -137,6 +143,8 @@ export function latePolicy(late: GradingConfig['late']): LatePolicy | undefined 
     ...rest,
     ...(penaltyPerHour !== undefined && { penaltyPerHour }),
     ...(maxPenalty !== undefined && { maxPenalty }),
+    // `lockstep` changes no points, so results that were graded without the setting stay valid.
+    ...(late.deductedBy === 'platform' && { deductedBy: 'platform' }),
   };
 }
 
@@ -169,6 +177,11 @@ export function textOfPolicy(policy: LatePolicy): string {
   return Object.entries(policy)
     .map((entry) => entry.join(' '))
     .join(', ');
+}
+
+/** Reads from {@link textOfPolicy}'s text who deducts the penalty. */
+export function deductorInText(text = ''): 'lockstep' | 'platform' {
+  return text.split(', ').includes('deductedBy platform') ? 'platform' : 'lockstep';
 }
 
 /** Reads the due date and the zone from {@link textOfPolicy}'s text. */
