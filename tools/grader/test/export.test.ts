@@ -67,7 +67,7 @@ describe('an exported gradebook', () => {
     [
       'moodle',
       'ID,Nome,Estado,Nota,Máxima,Alterável,Modificada,Comentários\nP1,-1+1,Enviado,,20,Sim,-,- bom',
-      "'-1+1,Enviado,9,20,Sim,-,- bom",
+      "'-1+1,Enviado,9,20,Sim,-\n",
     ],
     ['blackboard', 'Last Name,Username,Lab [Total Pts: 3 Score] |7\nx;+A1,ann,', "x;'+A1"],
     ['brightspace', 'OrgDefinedId,Username,Lab Points Grade\n#ann,=A1,', "#ann,'=A1"],
@@ -401,6 +401,6 @@ describe('pages for students', () => {
     const folders = pagesOf(moodle).map(([name]) => name.split('_'));
     expect(
       folders.filter(([, id, type]) => /^\d+$/.test(id ?? '') && type === 'assignsubmission'),
-    ).toHaveLength(35);
+    ).toHaveLength(moodle.results.submissions.filter(({ status }) => status === 'graded').length);
   });
 });

@@ -1,7 +1,7 @@
 import { utimesSync } from 'node:fs';
 import { assert, beforeEach, describe, expect, test } from 'vitest';
 import { exportResults, ResultsFolder, type ExportInput, type Results } from '../src/index.ts';
-import { ToyClass } from './helpers.ts';
+import { textsInZip, ToyClass } from './helpers.ts';
 
 let toy: ToyClass;
 let results: Results;
@@ -24,16 +24,27 @@ function filled(maximum: string, gradedAt = '-', more: Partial<ExportInput> = {}
 }
 
 describe("Moodle's worksheet, in any language,", () => {
-  test('gets points that are scaled to its maximum, and keeps its comments', () => {
-    expect(filled('100.00')).toBe('100,100.00,はい,-,-,- 良い');
+  test('gets points that are scaled to its maximum, and no comments', () => {
+    expect(filled('100.00')).toBe('100,100.00,はい,-,-');
   });
 
   test.each([
-    ['Dienstag, 6. Oktober 2026, 09:15', '2026-10-06 09:15:00'],
-    ['2026年10月6日 星期二 21:51', '2026-10-06 21:51:00'],
-    ['الثلاثاء، 6 أكتوبر 2026، 9:15 ص', '2026-10-07 08:00:00 UTC'],
-  ])('gets a time that Moodle can read in place of "%s"', (own, plain) => {
-    expect(filled('15', own)).toContain(`,${plain},`);
+    'Tuesday, 6 October 2026, 9:15 AM',
+    '2026年10月6日 星期二 21:51',
+    'الثلاثاء، 6 أكتوبر 2026، 9:15 ص',
+  ])('gets the time of the download, with its zone, in place of "%s"', (own) => {
+    expect(filled('15', own)).toBe('15,15,はい,-,2026-10-07 08:00:00 UTC');
+  });
+
+  test.each([
+    ['Yes', 'No'],
+    ['はい', 'いいえ'],
+  ])('gets no row that Moodle would skip as locked, with "%s" and "%s"', (yes, no) => {
+    const lines = [`P 101,Ana Lima,Ok,,15,${no},-`, `P 102,Bo Berg,Ok,,15,${yes},-`];
+    const roster = toy.write('sheet.csv', ['a,b,c,d,e,f,g', ...lines].join('\n'));
+    const { content, notes } = exportResults('moodle', { results, roster, overwrite: ['all'], env: {} });
+    expect(content).toBe(`a,b,c,d,e,f,g\nP 102,Bo Berg,Ok,15,15,${yes},-\n`);
+    expect(notes.join('\n')).toContain('locked or overridden in Moodle: Ana Lima');
   });
 
   test('is refused if it has a scale', () => {
@@ -53,6 +64,35 @@ describe("Moodle's worksheet, in any language,", () => {
       submissions: results.submissions.map((row) => ({ ...row, exportName: 'repository/' })),
     };
     expect(() => filled('15')).toThrow(/Nothing shows that .* is the worksheet of week1/);
+  });
+});
+
+describe('the page of a student without an upload', () => {
+  async function pagesOf(groups: readonly string[], ...uploads: string[]) {
+    const own = new ToyClass(...uploads);
+    const people = ['101,Ana Lima', '102,Bo Berg', '7,Nils_Nothing'];
+    const lines = people.map((who, i) => `Participant ${who},${groups[i] ?? ''}`);
+    own.write('sheet.csv', ['Identifier,Full name,Group', ...lines].join('\n'));
+    own.write('overrides.csv', 'student,test,points,reason\nParticipant 7,total,5,oral exam\n');
+    const graded = await own.grade({ config: { roster: { file: 'sheet.csv' }, overrides: 'overrides.csv' } });
+    const { content, notes } = exportResults('pages', { results: graded.results, env: {} });
+    return { names: textsInZip(content as Uint8Array).map(([name]) => name), notes: notes.join('\n') };
+  }
+
+  test('has their number where Moodle looks for it', async () => {
+    const { names } = await pagesOf(
+      [],
+      'Ana Lima_101_assignsubmission_file',
+      'Bo Berg_102_assignsubmission_file',
+    );
+    expect(names).toContain('Nils Nothing_7_assignsubmission_file/report.html');
+  });
+
+  test("is left to the teacher if Moodle would read the number as a group's, and so is the default group's", async () => {
+    const uploads = ['Red_7_assignsubmission_file', 'Default group_assignsubmission_file'];
+    const { names, notes } = await pagesOf(['Red', 'Default group'], ...uploads);
+    expect(names.filter((name) => !name.startsWith('by-hand/'))).toEqual([`${uploads[0]}/report.html`]);
+    expect(notes).toMatch(/Moodle can't match a page to .*Participant 7/);
   });
 });
 

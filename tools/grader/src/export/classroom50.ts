@@ -34,8 +34,8 @@ export function toClassroom50(input: ExportInput): Exported {
         `${missing.join(', ')}.`,
     );
   }
-  const scale = hasWholePoints(results) ? 1 : PARTS;
-  const whole = (points: number): number => Math.round(points * scale);
+  const scale = hasWholePoints(results) && Number.isInteger(row.points) ? 1 : PARTS;
+  const whole = (points: number): number => Math.round(shortPoints(points) * scale);
   /** A test's override can exceed its maximum, and Classroom 50 would reject the whole result. */
   const score = (points: number, possible: number): object => ({
     score: Math.min(whole(points), whole(possible)),

@@ -138,9 +138,7 @@ function explainShown(result: TestResult): string {
 
 function reportLines(verdict: NonNullable<TestResult['failure']>): string[] {
   const { name, summary, rows, rule } = describeFailure({ verdict, seed: verdict.seed }, say);
-  const evidence = rows.map(
-    ({ atMs, text }) => `- ${atMs === undefined ? '' : `${formatMs(atMs)}: `}${text}`,
-  );
+  const evidence = rows.map(({ atMs, text }) => (atMs === undefined ? text : `${formatMs(atMs)}: ${text}`));
   return [`${name}: ${summary}`, ...evidence, ...(rule === undefined ? [] : [rule])];
 }
 

@@ -1,4 +1,4 @@
-import { roundPoints, sum } from '@lockstep/runs';
+import { roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { BadGrading } from '../formats/bad-grading.ts';
 import { hold } from '../formats/holds.ts';
 import type { LabResult, Results, SubmissionResult } from '../formats/results.ts';
@@ -49,7 +49,7 @@ function narrow(whole: SubmissionResult, ids: readonly string[], hasOneDate: boo
   const lateOf = (lab: LabResult): LabResult['late'] => (hasOneDate ? late : lab.late);
   const earnedIn = (some: readonly LabResult[]): number =>
     roundPoints(sum(some.map((lab) => lab.points * (lateOf(lab)?.factor ?? 1))));
-  if (Math.abs(earnedIn(row.labs) - row.points) > 0.005)
+  if (Math.abs(earnedIn(row.labs) - row.points) > 0.01)
     return withheld("An earlier version didn't record which lab was late.", 'Grade the class again.');
   const before = roundPoints(sum(labs.map((lab) => lab.points)));
   const points = earnedIn(labs);
@@ -58,7 +58,7 @@ function narrow(whole: SubmissionResult, ids: readonly string[], hasOneDate: boo
     ...row,
     ...(holds.length === 0 ? { status: 'graded' } : { status: 'not-graded', holds }),
     ...(worst && { late: { ...worst, factor: before === 0 ? worst.factor : points / before, before } }),
-    points,
+    points: shortPoints(points),
     possible,
     labs,
   };

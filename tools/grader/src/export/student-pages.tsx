@@ -7,6 +7,7 @@ import { hasNotRun } from '../report/cause.ts';
 import { readExportNames } from '../formats/export-names.ts';
 import { renderDocument } from '../report/document.tsx';
 import {
+  describeCost,
   describeDue,
   describeHandedIn,
   outOf,
@@ -21,6 +22,7 @@ import type { Results, SubmissionResult, Times } from '../formats/results.ts';
 import { EPOCH, feedbackAs, PAGE } from './canvas-feedback.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { isHeld, notesOnHeld } from './held.ts';
+import { isFromMoodle, moodleNameOf } from './moodle-pages.ts';
 import { summaryOf } from './summary.ts';
 import { explain, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';
 import { describeRemedies } from '../points/remedies.ts';
@@ -30,17 +32,22 @@ import { homeCommand, OTHER_SEEDS } from './home-commands.ts';
  * Makes a zip with a page for each student, named so that the platform can match it. Canvas imports the zip as
  * comments, Moodle as feedback files. A held grade gets no page.
  */
-export function toStudentPages({ results, times, speech }: ExportInput): Exported {
+export function toStudentPages({ results, times, speech, wholeClass = results }: ExportInput): Exported {
   const files = new Map<string, Uint8Array>();
   const byHand: string[] = [];
+  const isForMoodle = isFromMoodle(wholeClass);
   for (const row of results.submissions.filter((one) => !isHeld(one))) {
     const html = renderStudentPage(results, row, speech, times);
     const upload = canvasUpload(row);
     const lines =
       upload === undefined ? [] : speaking(speech, () => renderText(results, row, times)).split('\n');
     const feedback = upload === undefined ? undefined : feedbackAs(upload, { html, lines });
-    if (upload === undefined) files.set(pageName(row), strToU8(html));
-    else if (feedback !== undefined && !/_(text|link)\.html$/.test(upload)) files.set(upload, feedback);
+    const name = isForMoodle
+      ? moodleNameOf(row, wholeClass)
+      : (row.exportName ?? `${fileNameOf(row.name)}.html`);
+    if (upload === undefined && name !== undefined) files.set(pageName(name), strToU8(html));
+    else if (upload !== undefined && feedback !== undefined && !/_(text|link)\.html$/.test(upload))
+      files.set(upload, feedback);
     else {
       files.set(byHandPage(row.name), strToU8(html));
       byHand.push(row.name);
@@ -54,16 +61,17 @@ export function toStudentPages({ results, times, speech }: ExportInput): Exporte
   if (files.size === 0)
     throw new BadGrading(['There is no page to write.', ...notesOnHeld(results, speech)].join('\n'));
   const ofMembers = `These group members have their own points, and a page in by-hand: ${ids.join(', ')}.`;
-  const note =
-    `Canvas can't attach a readable page to the uploads of ${byHand.join(', ')}. ` +
-    'Their pages are in the folder by-hand. Add them as comments in SpeedGrader.';
+  const note = isForMoodle
+    ? `Moodle can't match a page to ${byHand.join(', ')}. Their pages are in the folder by-hand. Add them as feedback files.`
+    : `Canvas can't attach a readable page to the uploads of ${byHand.join(', ')}. ` +
+      'Their pages are in the folder by-hand. Add them as comments in SpeedGrader.';
   return {
     content: zipSync(Object.fromEntries(files), { mtime: EPOCH }),
     notes: [...(byHand.length === 0 ? [] : [note]), ...(members.length === 0 ? [] : [ofMembers])],
   };
 }
 
-/** Canvas ignores a file without numbers between underscores. */
+/** Canvas and Moodle ignore a file without numbers between underscores. */
 function byHandPage(name: string): string {
   return `by-hand/${fileNameOf(name).replaceAll('_', '-')}.html`;
 }
@@ -86,8 +94,7 @@ function canvasUpload({ exportName = '' }: SubmissionResult): string | undefined
 }
 
 /** The page goes inside a submitted folder, or takes the name of a submitted file. */
-function pageName({ name, exportName }: SubmissionResult): string {
-  if (exportName === undefined) return `${fileNameOf(name)}.html`;
+function pageName(exportName: string): string {
   const isFolder = exportName.endsWith('/');
   return isFolder ? `${exportName}${PAGE}` : `${exportName.replace(/(\.(tar|ts))?\.\w{1,5}$/i, '')}.html`;
 }
@@ -210,7 +217,8 @@ function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: 
   return (
     <div class={test.result !== undefined && hasNotRun(test.result) ? 'failure odd' : 'failure'}>
       <h4>
-        {say(test.title)} <code class="soft">{test.id}</code>
+        {say(test.title)} <code class="soft">{test.id}</code>{' '}
+        <span class="tag">{say(describeCost(test))}</span>
       </h4>
       {!test.isHidden && <p class="soft">{say(test.about)}</p>}
       {(hasStack ? text.replace(`\n${stack}`, '') : text).split('\n').map((line) => (

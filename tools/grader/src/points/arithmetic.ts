@@ -1,4 +1,4 @@
-import { sum } from '@lockstep/runs';
+import { shortPoints, sum } from '@lockstep/runs';
 import type { LabResult, SubmissionResult } from '../formats/results.ts';
 import { timeLate } from '../time/late.ts';
 
@@ -62,17 +62,12 @@ export function formatArithmetic(
 ): string {
   if (adjustments.length === 0) return '';
   let exact = points - sum(adjustments.map((one) => one.points));
-  const start = shown(Math.abs(exact));
+  const start = shortPoints(Math.abs(exact));
   const terms = adjustments.map((one) => {
     // Subtract rounded subtotals, so that the printed numbers add up.
-    const change = shown(exact + one.points) - shown(exact);
+    const change = shortPoints(exact + one.points) - shortPoints(exact);
     exact += one.points;
-    return `${change > 0 ? '+' : '−'} ${shown(Math.abs(change))} (${say(one.cause)})`;
+    return `${change > 0 ? '+' : '−'} ${shortPoints(Math.abs(change))} (${say(one.cause)})`;
   });
-  return `${start} ${terms.join(' ')} = ${shown(points)}`;
-}
-
-/** Rounds points as the tables do. */
-function shown(points: number): number {
-  return Number(points.toFixed(2));
+  return `${start} ${terms.join(' ')} = ${shortPoints(points)}`;
 }

@@ -27,9 +27,9 @@ export function Distribution({ earned }: { readonly earned: readonly Earned[] })
   return (
     <figure class="distribution">
       <figcaption>
-        {say('Mean')} <strong>{formatPoints(round(mean))}</strong>, {say('median')}{' '}
-        <strong>{formatPoints(round(median))}</strong>{' '}
-        {say(`of ${formatPoints(possible)} points; ${earned.length} with a score`)}
+        {say('Mean')} <strong>{formatPoints(mean)}</strong>, {say('median')}{' '}
+        <strong>{formatPoints(median)}</strong>{' '}
+        {say(`of ${formatPoints(possible)} points; ${earned.length} whose tests ran`)}
       </figcaption>
       <ol>
         {counts.map((count, i) => (
@@ -42,8 +42,4 @@ export function Distribution({ earned }: { readonly earned: readonly Earned[] })
       </ol>
     </figure>
   );
-}
-
-function round(points: number): number {
-  return Math.round(points * 10) / 10;
 }

@@ -1,8 +1,9 @@
+import { shortPoints } from '@lockstep/runs';
 import type { Sentence } from '@lockstep/test-harness/trace';
 import type { RunView } from '@lockstep/viewer';
 import { visibleText } from '@lockstep/test-harness/trace';
 import { createHash } from 'node:crypto';
-import { dueInText } from '../time/late.ts';
+import { deductorInText, dueInText } from '../time/late.ts';
 import { formatTime } from '../time/moments.ts';
 import type { SubmissionResult, TestResult } from '../formats/results.ts';
 import type { Results } from '../formats/results.ts';
@@ -47,7 +48,13 @@ export function languageTag(): string {
 
 /** Formats points with at most two decimals. */
 export function formatPoints(points: number): string {
-  return String(Number(points.toFixed(2)));
+  return String(shortPoints(points));
+}
+
+/** Says what a test's failure cost, apart from any deduction or ceiling. */
+export function describeCost({ points, possible }: Pick<TestResult, 'points' | 'possible'>): string {
+  const lost = shortPoints(shortPoints(possible) - shortPoints(points));
+  return lost > 0 ? `lost ${lost} of ${formatPoints(possible)} points` : 'lost no points';
 }
 
 /** The names of a submission's students, if any are known. */
@@ -77,9 +84,14 @@ export function describeHandedIn({ handedInAt = '' }: SubmissionResult, results?
 export function describeDue({ labs, assignment }: Results): string[] {
   return labs.flatMap(({ id, latePolicy }) => {
     const due = dueInText(latePolicy);
-    return due
-      ? `Without an extension, ${assignment ?? id} was due at ${formatTime(due.dueMs, due.zone)}.`
-      : [];
+    if (due === undefined) return [];
+    const name = assignment ?? id;
+    return [
+      `Without an extension, ${name} was due at ${formatTime(due.dueMs, due.zone)}.`,
+      ...(deductorInText(latePolicy) === 'platform'
+        ? [`These points for ${name} are before any late penalty. The gradebook deducts that.`]
+        : []),
+    ];
   });
 }
 

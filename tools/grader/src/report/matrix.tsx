@@ -158,13 +158,7 @@ function TestCells({ result, lab }: Pick<HeadProps, 'result'> & Pick<RowProps, '
     );
   return (
     <td class="no-score first" colSpan={lab.tests.length}>
-      {result === undefined
-        ? say('not assigned')
-        : `${say(statusWord(result))}: ${visibleText(
-            say(result.reason ?? '')
-              .split('\n', 2)
-              .join(' '),
-          )}`}
+      {result === undefined ? say('not assigned') : whyNoTests(result)}
     </td>
   );
 }
@@ -186,9 +180,15 @@ function tagsOf({ labs, notes = [], ...total }: SubmissionResult, result: LabRes
   ];
 }
 
-function statusWord({ status, needsReview }: LabResult): string {
-  if (status === 'missing' && needsReview) return 'not graded';
-  return status === 'missing' ? 'not handed in' : status === 'refused' ? 'refused' : 'not graded';
+/** The reason for missing work already says that it's missing. */
+function whyNoTests(result: LabResult): string {
+  const reason = visibleText(
+    say(result.reason ?? '')
+      .split('\n', 2)
+      .join(' '),
+  );
+  if (result.status === 'missing' && result.needsReview !== true) return reason;
+  return `${say(result.status === 'refused' ? 'refused' : 'not graded')}: ${reason}`;
 }
 
 interface CellProps {

@@ -1,6 +1,6 @@
 import { count } from '@lockstep/runs';
 import type { VNode } from 'preact';
-import { hasWork, isAbsent } from '../formats/merge-rows.ts';
+import { isAbsent } from '../formats/merge-rows.ts';
 import type { Results, SubmissionResult, Times } from '../formats/results.ts';
 import type { Similarity } from '../similarity/similarity.ts';
 import { Distribution } from './distribution.tsx';
@@ -61,7 +61,7 @@ function Report({ results, times, all, similarity }: ReportProps): VNode {
       ))}
       {all !== undefined && <SoFar done={results.submissions.length} all={all} />}
       <HeldGrades results={byName} />
-      <Distribution earned={results.submissions.filter(hasWork)} />
+      <Distribution earned={results.submissions.filter(hasRun)} />
       {results.labs.map((lab) => (
         <>
           <h2>{say(results.labs.length > 1 ? `${lab.title}: hardest tests` : 'Hardest tests')}</h2>
@@ -98,6 +98,11 @@ function Report({ results, times, all, similarity }: ReportProps): VNode {
       </div>
     </main>
   );
+}
+
+/** The mean, the hardest tests and the table's last row all count these submissions, even if their grades are held. */
+function hasRun({ labs }: SubmissionResult): boolean {
+  return labs.some(({ status }) => status === 'graded');
 }
 
 /** The roster adds a row for each student who has handed in nothing. */

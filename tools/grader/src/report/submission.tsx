@@ -15,6 +15,7 @@ import {
   outOf,
   say,
   anchorOf,
+  describeCost,
   describeHandedIn,
   formatInterval,
   formatPoints,
@@ -107,7 +108,7 @@ function describeLate(lateness: NonNullable<SubmissionResult['late']>): string {
   if (factor === 1) return `${late}, with no penalty.`;
   if (factor === 0)
     return `${late}, past the last accepted day: all ${formatPoints(before)} points are lost.`;
-  const kept = `${formatPoints(Math.round(factor * 1000) / 10)} % of ${formatPoints(before)} points remain`;
+  const kept = `${formatPoints(factor * 100)} % of ${formatPoints(before)} points remain`;
   return charged === all ? `${late}: ${kept}.` : `${late}, ${charged} with a penalty: ${kept}.`;
 }
 
@@ -247,7 +248,7 @@ function FailedTest({ test }: { readonly test: TestResult }): VNode {
   return (
     <li>
       {artefact === undefined ? test.id : <a href={pageOf(artefact)}>{test.id}</a>}{' '}
-      {isSearch(test.id) ? say(`found in run ${test.runs}`) : share}
+      {isSearch(test.id) ? say(`found in run ${test.runs}`) : share}; {say(describeCost(test))}
     </li>
   );
 }
