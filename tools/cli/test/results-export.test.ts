@@ -22,7 +22,7 @@ async function exported(
   const roster = join(folder, 'gradebook.csv');
   await exportCommand({ ...io, err: (line) => void told.push(line) }, format, {
     from: folder,
-    ...('gradebook.csv' in files ? { roster, outOf: 40 } : {}),
+    ...('gradebook.csv' in files ? { roster, outOf: 40, asGraded: true } : {}),
   });
   return { out: said.join('\n'), err: told.join('\n') };
 }
@@ -65,6 +65,7 @@ test('an export is private, and remembers what it wrote', async () => {
       to: join(cwd, 'to.csv'),
       outOf: 40,
       overwrite,
+      asGraded: true as const,
     };
     await exportCommand({ ...quietIo().io, err: (line) => void told.push(line) }, 'canvas', options);
     return `${readFileSync(options.to, 'utf8')}${told.join('\n')}`;

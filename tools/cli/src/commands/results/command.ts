@@ -33,10 +33,10 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
     .option('--lab <lab>', 'export only this lab\'s points, or "all" for the total; repeatable', collect)
     .option(
       '--overwrite <id>',
-      'replace this student\'s points even if Lockstep didn\'t write them, or "all"; repeatable',
+      'replace this student\'s points even if Lockstep didn\'t write them; also "all", or "zeros" for late work\'s; repeatable',
       collect,
     )
-    .option('--as-graded', "don't compare results that were moved with the settings at their former place")
+    .option('--as-graded', 'export the stored points, with any late penalty, whatever the settings say today')
     .option('--encoding <name>', "the gradebook's encoding, if it isn't UTF-8")
     .action(async (format: string | undefined, options: ExportOptions) => {
       const { exportCommand } = await import('./export.ts');

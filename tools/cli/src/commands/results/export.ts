@@ -21,6 +21,7 @@ import { shortPath } from '../../terminal/shell.ts';
 import { renderTable } from '../../terminal/table.ts';
 import { showChanges } from './changes.ts';
 import { ExportFile } from './export-file.ts';
+import { withStoredGrades } from './migrations/as-graded.ts';
 import { readRows } from './rows.ts';
 
 /** The options of `lockstep results export`. */
@@ -114,6 +115,11 @@ async function refuseUngraded(folder: ResultsFolder): Promise<void> {
   ]);
 }
 
+function noteOnStoredGrades({ results, path }: ResultsFolder): string[] {
+  if (results === undefined || withStoredGrades(results, path) === undefined) return [];
+  return ['To export the points that the earlier version gave, add --as-graded.'];
+}
+
 /** Keeps the byte order mark. The output may be redirected to a file, and spreadsheets need the mark. */
 function forTerminal(content: string): string {
   const [, mark = '', text = ''] = /^(\ufeff?)([^]*)$/.exec(content.trimEnd()) ?? [];
@@ -128,14 +134,14 @@ async function make(
   format: ExportFormat,
   { from, student, speech, ...options }: ExportOptions & ReturnType<typeof speechOf>,
 ): Promise<Exported> {
-  const { folder, results, isExcerpt } = readRows(from, student);
+  const isAsGraded = options.asGraded === true;
+  const { folder, results, isExcerpt } = readRows(from, student, isAsGraded);
   const { roster, column, outOf, lab, overwrite, encoding } = options;
   try {
-    const isArchived = options.asGraded === true && folder.origin !== folder.path;
-    const unchecked = isArchived
+    const unchecked = isAsGraded
       ? [`Exporting ${shortPath(folder.path)} as it was graded.`]
-      : await refuseOutdated(folder);
-    if (!isArchived) await refuseUngraded(folder);
+      : [...(await refuseOutdated(folder)), ...noteOnStoredGrades(folder)];
+    if (!isAsGraded) await refuseUngraded(folder);
     const exported = exportResults(format, {
       results,
       times: folder.times,
@@ -146,7 +152,11 @@ async function make(
       ...(speech === undefined ? {} : { speech }),
       ...(roster === undefined
         ? {}
-        : { roster, ...(!isArchived && listSettingsOf(folder)), history: readExportHistory(folder.path) }),
+        : {
+            roster,
+            ...(isAsGraded ? { hasDeductor: true } : listSettingsOf(folder)),
+            history: readExportHistory(folder.path),
+          }),
       ...(overwrite === undefined ? {} : { overwrite }),
       ...(column === undefined ? {} : { column }),
       ...(outOf === undefined ? {} : { outOf }),

@@ -9,6 +9,7 @@ import {
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../terminal/exit.ts';
+import { withStoredGrades } from './migrations/as-graded.ts';
 
 /** The results that a command works on. */
 export interface Rows {
@@ -18,8 +19,12 @@ export interface Rows {
   readonly isExcerpt: boolean;
 }
 
-/** Reads the results of these students, or of the whole class. */
-export function readRows(from: string, students: readonly string[] | undefined): Rows {
+/**
+ * Reads the results of these students, or of the whole class.
+ *
+ * @param isAsGraded true if a grade counts as settled whenever the release that gave it settled it.
+ */
+export function readRows(from: string, students: readonly string[] | undefined, isAsGraded = false): Rows {
   const folder = new ResultsFolder(from);
   if (folder.results === undefined) {
     const inner = folder.isUnreadable ? [] : resultsInside(from);
@@ -31,7 +36,8 @@ export function readRows(from: string, students: readonly string[] | undefined):
           `There is no results.json in ${from}. Name the --out folder of \`lockstep grade\` with --from.`,
         );
   }
-  const results = students === undefined ? folder.results : only(folder.results, students);
+  const all = (isAsGraded ? withStoredGrades(folder.results, folder.path) : undefined) ?? folder.results;
+  const results = students === undefined ? all : only(all, students);
   const count = ({ submissions }: Results): number => submissions.flatMap((row) => row.members ?? row).length;
   return { folder, results, isExcerpt: count(results) < count(folder.results) };
 }
