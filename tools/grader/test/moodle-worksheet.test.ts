@@ -46,6 +46,7 @@ describe("the layout of Moodle's worksheet", () => {
       dueDate: undefined,
       unclear: [],
       grade: 'grade',
+      changeable: 'changeable',
       maximum: 'maximum',
       handedIn: 'handedIn',
       gradedAt: 'gradedAt',
