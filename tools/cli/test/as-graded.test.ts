@@ -1,6 +1,5 @@
 import type { Results } from '@lockstep/grader';
 import { shortPoints } from '@lockstep/runs';
-import { parse } from 'csv-parse/sync';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -17,8 +16,12 @@ async function exported(options: ExportOptions): Promise<{ points: unknown[]; er
   const { io, said } = quietIo();
   const told: string[] = [];
   await exportCommand({ ...io, err: (line) => void told.push(line) }, 'csv', options);
-  const rows = parse<Record<string, string>>(said.join('\n'), { columns: true, bom: true });
-  return { points: rows.map((row) => row['points'] && Number(row['points'])), err: told.join('\n') };
+  const [header = [], ...rows] = said
+    .join('\n')
+    .split('\n')
+    .map((line) => line.replace(/"[^"]*"/g, '').split(','));
+  const cells = rows.map((row) => row[header.indexOf('points')]);
+  return { points: cells.map((cell) => cell && Number(cell)), err: told.join('\n') };
 }
 
 test.each(SAMPLES)('--as-graded exports each grade that %s has settled', async (path) => {
@@ -29,7 +32,7 @@ test.each(SAMPLES)('--as-graded exports each grade that %s has settled', async (
   );
 });
 
-test("without --as-graded, an old grade that today's rules doubt is left out, and the export names the flag", async () => {
+test('without --as-graded, a doubtful old grade is left out, and the export names the flag', async () => {
   const stored = readFileSync(join(FIXTURES, 'released-term-0692f385e/results/lab3a/results.json'), 'utf8');
   const { points, err } = await exported({ from: makeFolder({ 'results.json': stored }) });
   expect(points).toEqual(['', '']);

@@ -88,7 +88,7 @@ describe('the page of a student without an upload', () => {
     expect(names).toContain('Nils Nothing_7_assignsubmission_file/report.html');
   });
 
-  test("is left to the teacher if Moodle would read the number as a group's, and so is the default group's", async () => {
+  test("is left to the teacher if the numbers are groups', and so is the default group's", async () => {
     const uploads = ['Red_7_assignsubmission_file', 'Default group_assignsubmission_file'];
     const { names, notes } = await pagesOf(['Red', 'Default group'], ...uploads);
     expect(names.filter((name) => !name.startsWith('by-hand/'))).toEqual([`${uploads[0]}/report.html`]);

@@ -25,7 +25,8 @@ export function termsOfPlan(plan: LabPlan, config: GradingConfig, goEdition: str
   const late = plan.late ?? latePolicy(config.late);
   if (late?.deductedBy === 'platform' && (config.termLateDays ?? config.termLateHours) !== undefined)
     throw new BadGrading(
-      `The platform would also charge for the term's free late days or hours. Remove those, or set "deductedBy: lockstep".`,
+      "The platform would also charge for the term's free late days or hours. " +
+        'Remove those, or set "deductedBy: lockstep".',
     );
   return {
     catalogue: plan.catalogue,

@@ -166,7 +166,8 @@ const LEFT_ALONE: Readonly<Record<Refusal, Wording>> = {
   'no-number': { reason: (students) => `Left unchanged, because their cell isn't a number: ${students}.` },
   'has-work': {
     reason: (students) =>
-      `Left unchanged: ${students}. The grader found no work from them, but the gradebook shows points or a submission.`,
+      `Left unchanged: ${students}. The grader found no work from them, ` +
+      'but the gradebook shows points or a submission.',
     advice: TO_DOWNLOAD,
   },
   'newer-work': {

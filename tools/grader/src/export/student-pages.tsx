@@ -62,7 +62,8 @@ export function toStudentPages({ results, times, speech, wholeClass = results }:
     throw new BadGrading(['There is no page to write.', ...notesOnHeld(results, speech)].join('\n'));
   const ofMembers = `These group members have their own points, and a page in by-hand: ${ids.join(', ')}.`;
   const note = isForMoodle
-    ? `Moodle can't match a page to ${byHand.join(', ')}. Their pages are in the folder by-hand. Add them as feedback files.`
+    ? `Moodle can't match a page to ${byHand.join(', ')}. Their pages are in the folder by-hand. ` +
+      'Add them as feedback files.'
     : `Canvas can't attach a readable page to the uploads of ${byHand.join(', ')}. ` +
       'Their pages are in the folder by-hand. Add them as comments in SpeedGrader.';
   return {

@@ -33,7 +33,7 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
     .option('--lab <lab>', 'export only this lab\'s points, or "all" for the total; repeatable', collect)
     .option(
       '--overwrite <id>',
-      'replace this student\'s points even if Lockstep didn\'t write them; also "all", or "zeros" for late work\'s; repeatable',
+      'replace this student\'s points even if Lockstep didn\'t write them, or "all", or late "zeros"; repeatable',
       collect,
     )
     .option('--as-graded', 'export the stored points, with any late penalty, whatever the settings say today')
