@@ -7,7 +7,7 @@ credit: share
 safetyCeiling: 60
 # goEdition: 2026 # Set the year of your Go skeleton. Our example in Go is for 2025.
 roster: { file: roster.csv }
-late: { zone: America/New_York, penaltyPerHour: 1, maxPenalty: 50 }
+late: { zone: America/New_York, penaltyPerHour: 1, maxPenalty: 50, deductedBy: lockstep }
 termLateHours: { hours: 72 }
 assignments:
   lab1: { lab: mapreduce, points: 100, due: 2027-02-12 23:59:59 }

@@ -104,7 +104,7 @@ async function agree(config: { labs: object; seeds: number; [setting: string]: u
   expect(graded.status, graded.err).toBe(0);
   const [ann] = JSON.parse(readFileSync(join(cwd, 'out/results.json'), 'utf8')).submissions;
   const { points } = JSON.parse(readFileSync(join(cwd, 'home.json'), 'utf8'));
-  expect(ann.points).toBeCloseTo(points.earned, 4);
+  expect(ann.labs[0].points).toBeCloseTo(points.earned, 4);
   expect(ann.possible).toBeCloseTo(points.possible, 4);
 }
 

@@ -141,13 +141,14 @@ function settingsOfLab(
     raceCeiling: config.raceCeiling ?? 100,
     ...(locate === undefined && settingsOfCourse(lab)),
     ...own,
-    ...(own.late && { late: withZoneOf(config, own.late) }),
+    ...(own.late && { late: withSharedKeys(config, own.late) }),
   };
 }
 
-/** A lab's own late policy replaces the class's, except for the zone. */
-function withZoneOf({ late }: GradingConfig, own: Late): Late {
-  return late?.zone === undefined ? own : { zone: late.zone, ...own };
+/** A lab's own late policy replaces the class's, except for the zone and who deducts. */
+function withSharedKeys({ late }: GradingConfig, own: Late): Late {
+  const { zone, deductedBy } = late ?? {};
+  return { ...(zone !== undefined && { zone }), ...(deductedBy && { deductedBy }), ...own };
 }
 
 function catalogueOf(lab: string, { read, before, catalogues }: GradingInput): Catalogue {

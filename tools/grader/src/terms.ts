@@ -13,5 +13,6 @@ export { foldersOf } from './config/term-days.ts';
 export { describeGrading } from './describe-grading.ts';
 export { compareTerms, recordedTermsSchema, termsSchema } from './formats/terms.ts';
 export type { Catalogue, KnownTerms, Terms, TermsDifference } from './formats/terms.ts';
+export { deductorInText } from './time/late.ts';
 export { lockstepVersion } from '@lockstep/runs';
 export { releaseNumberOf, upgradeTerms, versionOfRelease, type NumberedTerms } from './migrations/terms.ts';

@@ -77,7 +77,9 @@ test.runIf(whyNot() === '')(
       await page.goto(pathToFileURL(join(folder, 'report.html')).href);
       const points = (): Promise<string[]> => textsOf(page, 'tbody tr .total');
 
-      expect(await textOf(page, 'figcaption')).toBe('Mean 49.5, median 49.5 of 100 points; 100 with a score');
+      expect(await textOf(page, 'figcaption')).toBe(
+        'Mean 49.5, median 49.5 of 100 points; 100 whose tests ran',
+      );
       await click(page, 'Points');
       expect((await points()).slice(0, 3)).toEqual(['99', '98', '97']);
       // After Back, a browser restores the box's text without an input event.

@@ -55,7 +55,7 @@ describe('a regrade', () => {
     expect([rowOf(points, 'ann').points, rowOf(points, 'bob').points]).toEqual([30, 10]);
     const share = await grade({ credit: 'share', labs: { toy: { points: { 'toy/A/two': 20 } } } });
     expect(share.engine.runs).toEqual([]);
-    expect(rowOf(share, 'bob').points).toBeCloseTo(10 + (20 * 2) / 3, 5);
+    expect(rowOf(share, 'bob').points).toBe(23.33);
   });
 
   test('with more seeds, or for one more student, runs only what is new', async () => {

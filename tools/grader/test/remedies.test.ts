@@ -173,7 +173,7 @@ test("Gradescope's maxima add up", async () => {
   const { tests } = JSON.parse(String(exportResults('gradescope', { results, env: {} }).content)) as {
     tests: object[];
   };
-  expect(tests).toMatchObject([33.333, 33.334, 33.333].map((score) => ({ score, max_score: score })));
+  expect(tests).toMatchObject([33.33, 33.34, 33.33].map((score) => ({ score, max_score: score })));
 });
 
 test('a grading of only the stored runs gives their points, and leaves the rest for later', async () => {

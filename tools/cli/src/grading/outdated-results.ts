@@ -16,6 +16,7 @@ import {
 } from '@lockstep/grader';
 import {
   compareTerms,
+  deductorInText,
   describeGrading,
   listDigests,
   lostExceptions,
@@ -105,12 +106,16 @@ async function checkFolder(folder: ResultsFolder, isEarlier: boolean): Promise<F
   }
 }
 
-/** How a folder's settings read lists. Call {@link refuseOutdated} first, which reports invalid settings. */
-export function listSettingsOf(folder: ResultsFolder): Pick<ExportInput, 'columns' | 'encoding'> {
+/** What a folder's settings say about gradebooks. Call {@link refuseOutdated} first, which reports invalid settings. */
+export function listSettingsOf(
+  folder: ResultsFolder,
+): Pick<ExportInput, 'columns' | 'encoding' | 'hasDeductor'> {
   const [{ results }, file] = [folder, settingsOf(folder)];
   if (results === undefined || file === undefined || !existsSync(file)) return {};
-  const { roster, encoding } = narrowed(readGradingConfig(file), { folder, results }).config;
-  return { columns: roster?.columns ?? {}, ...(encoding !== undefined && { encoding }) };
+  const { roster, encoding, late, labs } = narrowed(readGradingConfig(file), { folder, results }).config;
+  const policies = results.labs.flatMap(({ id }) => labs?.[id]?.late ?? late ?? []);
+  const hasDeductor = policies.every(({ deductedBy = late?.deductedBy }) => deductedBy !== undefined);
+  return { columns: roster?.columns ?? {}, hasDeductor, ...(encoding !== undefined && { encoding }) };
 }
 
 function settingsOf({ path, origin, times }: ResultsFolder): string | undefined {
@@ -184,6 +189,7 @@ function gradedBy(header: Header, id: string): Parameters<typeof compareTerms>[0
     testSeeds: seedsIn(lab.tests),
     goSeeds: testSeeds && Object.fromEntries(Object.entries(testSeeds).filter(([test]) => test in goPoints)),
     unfairSeeds: lab.replacesUnfairSeeds ? 'replaced' : 'kept',
+    deductedBy: deductorInText(lab.latePolicy),
   };
 }
 

@@ -1,3 +1,4 @@
+import { shortPoints } from '@lockstep/runs/points/credit';
 import Table from 'cli-table3';
 import { said, type Io } from './io.ts';
 
@@ -45,7 +46,7 @@ export function renderTable(
 
 /** Formats points with up to two decimals. */
 export function formatPoints(points: number): string {
-  return String(Number(points.toFixed(2)));
+  return String(shortPoints(points));
 }
 
 /** Formats `3 of 5 tests`. Other languages get `3/5`, which needs no grammar. */

@@ -298,7 +298,7 @@ export class Teacher {
     const settings = {
       version: 'lockstep-grading/1',
       seeds: 1,
-      late: { zone: 'UTC', lastDay: LAST_DAY },
+      late: { zone: 'UTC', lastDay: LAST_DAY, deductedBy: 'lockstep' },
       assignments,
     };
     const { lab1, lab2 } = this.desks;

@@ -200,7 +200,7 @@ describe('an export', () => {
     expect(await notExported('../lab3a')).toMatch(/the overrides of Bob[^]*--as-graded/);
     expect(await exported('../lab3a --as-graded')).toContain('Exporting lab3a as it was graded');
     renameSync(join(term.cwd, 'lab3a'), join(term.cwd, 'results/lab3a'));
-    expect(await notExported('lab3a --as-graded')).toContain('the overrides of Bob');
+    expect(await notExported('lab3a')).toContain('the overrides of Bob');
   });
 
   test('compares as much as the results of an earlier release record', async () => {

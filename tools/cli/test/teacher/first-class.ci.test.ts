@@ -17,7 +17,7 @@ const ROUTINE = [
   /^lockstep: building /,
   /^(grading|checking|results so far|operating system sandbox|bwrap)\b/,
   /^(Jane Doe|Al Smith|student) /,
-  /^(The points go into the column|Canvas applies its own late policy|The export is in) /,
+  /^(The points go into the column|The export is in) /,
 ];
 
 test('the guide leads through two weeks without a warning, and stops a grader with old settings', async () => {

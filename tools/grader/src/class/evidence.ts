@@ -38,6 +38,9 @@ export function evidenceInList({
   hasTypedScore,
   ...entry
 }: Partial<RosterEntry>): Hold | undefined {
+  // Moodle lists the time at which the teacher reopened an attempt as that of a submission.
+  if (/^(reopened|erneut geöffnet)/i.test(status ?? ''))
+    return hold('draft', `The class list says "${status}".`);
   const mark = /\d{2}/.test(handedIn)
     ? handedIn
     : [status, handedIn].find((text) => text !== undefined && SUBMITTED.test(text));

@@ -193,7 +193,7 @@ class Settlement {
       ...(exportName === undefined ? {} : { exportName }),
       ...(late === undefined || late.days === 0 ? {} : { late: { ...late, ...used, before } }),
       ...(final === undefined ? {} : { override: recordOf(final, earned) }),
-      points: final?.points ?? earned,
+      points: shortPoints(final?.points ?? earned),
       possible: roundPoints(
         final === undefined
           ? sum(labs.map(({ possible }) => possible))

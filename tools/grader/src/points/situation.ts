@@ -2,7 +2,7 @@
  * An override of a lab or of the total answers the situation in which the teacher gave it. A row records that
  * situation, and keeps the record for as long as the override's points stay the same.
  */
-import { shortPoints, testsOf } from '@lockstep/runs';
+import { testsOf } from '@lockstep/runs';
 import type { Grading } from '../config/grading.ts';
 import { digest } from '../formats/digest.ts';
 import type { SubmissionResult } from '../formats/results.ts';
@@ -99,7 +99,7 @@ function scoredIn(row: SubmissionResult, target: string): Scored | undefined {
 
 /** We compare shares, because the maximum may have changed. */
 function percentOf(points: number, { possible }: Scored): number {
-  return possible === 0 ? 0 : shortPoints((100 * points) / possible);
+  return possible === 0 ? 0 : Math.round(((100 * points) / possible) * 1e3) / 1e3;
 }
 
 function percentGiven(scored: Scored): number {

@@ -29,9 +29,10 @@ export function roundPoints(points: number): number {
   return Math.round(points * 1e6) / 1e6;
 }
 
-/** Rounds points to three decimals for display and export. */
+/** Rounds points to two decimals, as gradebooks do. Whatever shows or exports points rounds them here. */
 export function shortPoints(points: number): number {
-  return Math.round(points * 1e3) / 1e3;
+  // In binary, 11.475 is slightly less than that, so remove the error before rounding a half up.
+  return Math.round(roundPoints(points * 100)) / 100;
 }
 
 /** An interval of proportions. Both bounds are between 0 and 1. */
