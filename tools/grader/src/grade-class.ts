@@ -38,7 +38,8 @@ export async function gradeClass(
   const { identities, absent } = options.select?.(everybody) ?? everybody;
   const { kept = [] } = options;
   const isClass = identities.size + absent.length > 1 || kept.length > 1;
-  const settler = new ClassSettler(everybody, grading, options, isClass ? started.getTime() : undefined);
+  const nowMs = started.getTime();
+  const settler = new ClassSettler(everybody, grading, options, { nowMs, isClass });
   const editionOf = classEditions({ engine, submissions, kept, setting: grading.goEdition });
   const queue = new PQueue({ concurrency: options.jobs });
   options.watchJobs?.((jobs) => {
@@ -62,9 +63,10 @@ export async function gradeClass(
       identity,
       allLabs,
       editionOf,
+      nowMs,
     });
     const graded = await grader.grade();
-    const result = settler.present(graded, submission, identity, grader.notes);
+    const result = settler.present(graded, submission, identity, grader);
     const { code, runs } = grader;
     const place = placeOf(submission.handin);
     times.push({ name: result.name, place, code, wallMs: Date.now() - began, runs });

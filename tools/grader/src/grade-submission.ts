@@ -36,6 +36,7 @@ import { scoreSearch } from './grade-search.ts';
 import { describeTests } from './describe-grading.ts';
 import { hold, type Hold } from './formats/holds.ts';
 import type { LabResult, SubmissionResult, TestResult } from './formats/results.ts';
+import { claim } from './formats/claims.ts';
 import { doubtOnDeadline } from './class/evidence.ts';
 import type { Identity } from './class/match.ts';
 import { otherVersions } from './class/other-versions.ts';
@@ -83,19 +84,34 @@ function doubtsOnFailures(rows: readonly Row[]): Hold[] {
   return [...new Set(reasons)].map((reason) => hold('unlike-go', reason));
 }
 
+/** A doubt about the files may concern one that wasn't built, so its acceptance covers only exactly these files. */
+function withUploadClaim(result: LabOutcome, read: ReadOutcome | Error): LabOutcome {
+  if (result.holds === undefined || read instanceof Error) return result;
+  const holds = result.holds.map((doubt) => {
+    if (doubt.reason !== 'unclear-files' && doubt.reason !== 'unreadable') return doubt;
+    const files = read.ok ? hashOfFiles(read.sources.files) : read.code;
+    return { ...doubt, claims: [claim('upload', 'download', files)] };
+  });
+  return { ...result, holds };
+}
+
 interface SubmissionTask extends Pick<LabTask, 'engine' | 'references' | 'grading' | 'seedCheck'> {
   readonly allLabs: readonly LabInfo[];
   readonly options: GradeOptions;
   readonly submission: Submission;
   readonly identity: Identity;
   readonly editionOf: ReturnType<typeof classEditions>;
+  /** When the grading began, in ms since 1970. */
+  readonly nowMs: number;
 }
 
 /** Runs and scores the labs of one submission. */
 export class SubmissionGrader {
   readonly #task: SubmissionTask;
-  /** Notes for the teacher, such as where the sources were found. */
+  /** Notes for the teacher. */
   readonly notes: string[] = [];
+  /** Notes on where the sources were found. */
+  readonly routineNotes: string[] = [];
   /** A hash of each lab's code without comments and white space. */
   readonly code: Record<string, string> = {};
   runs = 0;
@@ -112,7 +128,7 @@ export class SubmissionGrader {
     const read = await this.#read();
     for (const plan of grading.plans) {
       const result = await this.#gradeLab(plan, read);
-      labs.push(result);
+      labs.push(withUploadClaim(result, read));
       if (result.hash !== undefined && !(read instanceof Error) && read.ok)
         await options.onCode?.(submission.name, plan.lab, result.hash, read.sources);
     }
@@ -146,8 +162,8 @@ export class SubmissionGrader {
       const { sources, folder, spelled, missing = '' } = locateEntry(lab, read.sources);
       if (sources === undefined) {
         const work = misplacedWork(lab, read.sources, this.#task.allLabs);
-        const { identity, grading } = this.#task;
-        const early = doubtOnDeadline(identity.entries, plan.late ?? grading.late, Date.now());
+        const { identity, grading, nowMs } = this.#task;
+        const early = doubtOnDeadline(identity.entries, plan.late ?? grading.late, nowMs);
         if (work !== undefined) return held(lab, 'missing', hold('unclear-files', work));
         if (early !== undefined) return held(lab, 'missing', { ...early, text: `${missing} ${early.text}` });
         return unscored(lab, 'missing', missing);
@@ -159,8 +175,8 @@ export class SubmissionGrader {
         spelled ?? posix.join(folder ?? '', lab.entry),
       );
       if (problem !== undefined) return held(lab, 'missing', hold('unclear-files', problem));
-      if (spelled !== undefined) this.notes.push(ROUTINE_NOTES.spelled(lab.entry, spelled));
-      if (folder !== undefined) this.notes.push(ROUTINE_NOTES.found(lab.entry, folder));
+      if (spelled !== undefined) this.routineNotes.push(ROUTINE_NOTES.spelled(lab.entry, spelled));
+      if (folder !== undefined) this.routineNotes.push(ROUTINE_NOTES.found(lab.entry, folder));
       this.code[lab.id] = hashOfCode(lab.entry, sources.files);
       const built = await this.#task.engine.buildSources(sources, lab);
       if (!built.ok) return refusal(lab, lab, sources, built);
@@ -176,7 +192,8 @@ export class SubmissionGrader {
       ];
       return this.#besideGo(lab, read.sources, { ...result, holds });
     } catch (error) {
-      return unfinished(lab, messageOf(error), hash);
+      const reason = this.#task.options.signal?.aborted === true ? 'interrupted' : 'internal-error';
+      return unfinished(lab, reason, messageOf(error), hash);
     }
   }
 

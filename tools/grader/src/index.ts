@@ -7,7 +7,7 @@ export {
 export type { Adjustment } from './points/arithmetic.ts';
 export { hold, HOLD_REASONS, type Hold, type HoldReason } from './formats/holds.ts';
 export { hasScore } from './points/settle.ts';
-export { isRoutineNote } from './class/routine-notes.ts';
+export { otherNotes } from './class/routine-notes.ts';
 export { withControlRuns } from './runs/control-runs.ts';
 export { comparePoints, groupChanges } from './report/compare.ts';
 export type { PointsChange } from './report/compare.ts';

@@ -1,13 +1,9 @@
-import { doubtOnAbsences } from './class/evidence.ts';
 import { listDigests } from './class/list-digests.ts';
 import { readExportNames } from './formats/export-names.ts';
 import { acceptedReasons } from './points/accept.ts';
 import type { SubmissionResult } from './formats/results.ts';
-import { anyPolicy, handedInMs } from './class/handed-in.ts';
+import { anyPolicy } from './class/handed-in.ts';
 import { settle, type HandedIn } from './points/settle.ts';
-import { hasLateMarks, lateMarkOf } from './points/late-marks.ts';
-import { doubtOnDueDate, doubtOnOldDueDate } from './points/time-doubts.ts';
-import type { Hold } from './formats/holds.ts';
 import { downloadedByMs } from './class/download-time.ts';
 import { evidenceInColumn } from './class/evidence.ts';
 import { describeGrading } from './describe-grading.ts';
@@ -19,64 +15,44 @@ import type { Grading } from './config/grading.ts';
 import { nothing } from './unscored.ts';
 import type { GradeOptions } from './grade-options.ts';
 
+/** What holds for the whole grading. */
+type Occasion = Pick<HandedIn, 'nowMs' | 'isClass'>;
+
 /** Turns the scores of a class's students into their rows. */
 export class ClassSettler {
   readonly #everybody: MatchedClass;
   readonly #grading: Grading;
   readonly #earlier: readonly SubmissionResult[];
   readonly #acceptedFor: ReturnType<typeof acceptedReasons>;
-  readonly #doubtOnDueDate: Hold | undefined;
-  readonly #doubtOnAbsences: Hold | undefined;
-  readonly #hasLateMarks: boolean;
-  readonly #hasTimes: boolean;
-  readonly #downloadedMs: number | undefined;
-  readonly #classGradedMs: number | undefined;
+  readonly #ofClass: Occasion & Pick<HandedIn, 'hasLateMarks' | 'downloadedMs'>;
 
-  /**
-   * @param classGradedMs when the grading began, unless its results have only one row.
-   * @throws `BadGrading` if `accept` names a student who isn't in the class.
-   */
-  constructor(
-    everybody: MatchedClass,
-    grading: Grading,
-    { earlier = [], hasUnknownOthers }: GradeOptions,
-    classGradedMs: number | undefined,
-  ) {
-    this.#classGradedMs = classGradedMs;
+  /** @throws `BadGrading` if a name under `accept` fits several students. */
+  constructor(everybody: MatchedClass, grading: Grading, { earlier = [] }: GradeOptions, occasion: Occasion) {
     this.#everybody = everybody;
     this.#grading = grading;
     this.#earlier = earlier;
-    const times = [...everybody.identities].flatMap(
-      ([one, identity]) => handedInMs(identity, one, grading) ?? [],
-    );
-    this.#doubtOnDueDate = doubtOnDueDate(times, anyPolicy(grading));
-    const unexplained = everybody.absent.flatMap(({ evidence, identity }) =>
-      evidence ? [] : identity.entries,
-    );
-    this.#doubtOnAbsences = doubtOnAbsences(unexplained, grading.roster.length);
-    this.#hasLateMarks = hasLateMarks(everybody.identities);
-    this.#hasTimes = times.length > 0;
-    this.#downloadedMs = downloadedByMs([...everybody.identities.keys()]);
+    const submissions = [...everybody.identities.keys()];
+    this.#ofClass = {
+      ...occasion,
+      hasLateMarks: submissions.some(({ isMarkedLate }) => isMarkedLate),
+      downloadedMs: downloadedByMs(submissions),
+    };
     const present = [...everybody.identities].map(([{ name }, identity]) => ({ name, identity }));
-    this.#acceptedFor = acceptedReasons(
-      grading.accept ?? [],
-      [...present, ...everybody.absent],
-      hasUnknownOthers,
-    );
+    this.#acceptedFor = acceptedReasons(grading.accept ?? [], [...present, ...everybody.absent]);
   }
 
-  /** @param notes what the grading noticed about the submission. */
+  /** @param noticed what the grading noticed about the submission. */
   present(
     graded: SubmissionResult,
     submission: Submission,
     identity: Identity,
-    notes: readonly string[],
+    noticed: Required<Pick<Submission, 'notes' | 'routineNotes'>>,
   ): SubmissionResult {
     const handedIn = { ...submission, ...originOf(submission, this.#earlierRow(submission.name, identity)) };
     return this.#settle(graded, identity, {
       ...handedIn,
-      lateMark: lateMarkOf([handedIn, identity], this.#hasLateMarks),
-      notes: [...(submission.notes ?? []), ...notes],
+      notes: [...(submission.notes ?? []), ...noticed.notes],
+      routineNotes: [...(submission.routineNotes ?? []), ...noticed.routineNotes],
       committedMs: anyPolicy(this.#grading) && lastCommitMs(submission.handin.path),
       others: othersOf(identity, this.#everybody.identities),
     });
@@ -84,25 +60,22 @@ export class ClassSettler {
 
   absent(student: Absent): SubmissionResult {
     const isOurs = (title: string): boolean => meansWork(title, describeGrading(this.#grading));
-    const evidence =
-      student.evidence ?? evidenceInColumn(student.identity.entries, isOurs) ?? this.#doubtOnDate(student);
+    const evidence = student.evidence ?? evidenceInColumn(student.identity.entries, isOurs);
     const absent = { ...student, ...(evidence && { evidence }) };
-    const result = nothing(absent, this.#grading, this.#everybody.doubt, this.#doubtOnAbsences);
-    return this.#settle(result, student.identity, {});
+    const result = nothing(absent, this.#grading, this.#everybody.doubt, this.#ofClass.nowMs);
+    // A student who handed in a file that we can't read isn't absent.
+    const isAbsent = result.labs.every(({ status }) => status !== 'refused');
+    return this.#settle(result, student.identity, isAbsent ? { isAbsent } : {});
   }
 
-  #doubtOnDate({ name, identity }: Absent): Hold | undefined {
-    if (this.#hasTimes) return this.#doubtOnDueDate;
-    // A class may be regraded long after its deadline.
-    const wasSettled = this.#earlierRow(name, identity)?.status === 'graded';
-    return wasSettled ? undefined : doubtOnOldDueDate(anyPolicy(this.#grading), Date.now());
-  }
-
-  #settle(result: SubmissionResult, identity: Identity, handin: HandedIn): SubmissionResult {
+  #settle(
+    result: SubmissionResult,
+    identity: Identity,
+    handin: Omit<HandedIn, keyof Occasion>,
+  ): SubmissionResult {
     const context = {
       accepted: this.#acceptedFor(result.name),
-      downloadedMs: this.#downloadedMs,
-      classGradedMs: this.#classGradedMs,
+      ...this.#ofClass,
       earlier: this.#earlierRow(result.name, identity),
     };
     const row = settle(result, identity, { ...handin, ...context }, this.#grading);

@@ -7,7 +7,6 @@ import type { Absent } from './class/match.ts';
 import { followImports } from './class/plain-code.ts';
 import type { Grading } from './config/grading.ts';
 import { hold, type Hold } from './formats/holds.ts';
-import { NOTHING } from './formats/merge-rows.ts';
 import type { LabResult, SubmissionResult } from './formats/results.ts';
 
 /** A lab's result on its way into a row, which takes over its holds. */
@@ -36,23 +35,21 @@ export function emptyFileIn({ entry }: LabInfo, { files }: Sources): string | un
 }
 
 /**
- * Returns the result for a student without a submission. The student gets 0 only if their deadline has passed and
- * there is no sign that they handed anything in.
+ * Returns the result for a student without a submission. Its 0 still needs the teacher's decision.
  *
  * @param doubt a reason that applies to the whole class.
- * @param doubtOnDownload applies only once the student's deadline has passed.
  */
 export function nothing(
   absent: Absent,
   { plans, late }: Grading,
   doubt: string | undefined,
-  doubtOnDownload?: Hold,
+  nowMs: number,
 ): SubmissionResult {
   const { name, identity } = absent;
   const evidence = absent.evidence ?? (doubt === undefined ? undefined : hold('class-list', doubt));
   const labs = plans.map(({ lab, late: own = late }) => {
-    const why = evidence ?? doubtOnDeadline(identity.entries, own, Date.now()) ?? doubtOnDownload;
-    if (why === undefined) return unscored(lab, 'missing', NOTHING);
+    const why = evidence ?? doubtOnDeadline(identity.entries, own, nowMs);
+    if (why === undefined) return unscored(lab, 'missing', 'Nothing was handed in.');
     return held(lab, why.reason === 'unreadable' ? 'refused' : 'not-graded', why);
   });
   return resultOf(name, labs);
@@ -64,8 +61,12 @@ export function held(lab: LabInfo, status: 'missing' | 'refused' | 'not-graded',
 }
 
 /** The result of a lab that an internal error or an interrupt left without a score. */
-export function unfinished(lab: LabInfo, message: string, hash: string | undefined): LabOutcome {
-  const reason = message === 'Interrupted.' ? 'interrupted' : 'internal-error';
+export function unfinished(
+  lab: LabInfo,
+  reason: 'interrupted' | 'internal-error',
+  message: string,
+  hash: string | undefined,
+): LabOutcome {
   return {
     ...unscored(lab, 'not-graded', message, hash),
     holds: [hold(reason, message.split('\n')[0] ?? '')],

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { gradingSchema } from '../src/index.ts';
+import { answerDoubts } from '../src/points/accept.ts';
 import { groupHeld } from '../src/points/held.ts';
 import {
   configure,
@@ -28,13 +29,34 @@ describe('accept', () => {
     expect([rowOf(graded, 'ann').status, ofBo(graded)]).toEqual(['graded', ['no-time']]);
   });
 
-  test.each([
-    ['Bo Burg', /not in the class\. Did you mean Bo Berg/],
-    ['Ann Ames', /several students\. Use one of ann, ann2/],
-  ])('refuses %s', async (student, message) => {
+  test('refuses a name that fits several students', async () => {
     roster('id,name', 'ann,Ann Ames', 'ann2,Ann Ames', 'bo,Bo Berg');
-    set({ accept: { 'no-time': [student] } });
-    await expect(grade()).rejects.toThrow(message);
+    set({ accept: { 'no-time': ['Ann Ames'] } });
+    await expect(grade()).rejects.toThrow(/several students\. Use one of ann, ann2/);
+  });
+
+  test('gives the same mark to the same claims in other words', async () => {
+    onCanvas('_LATE');
+    const { holds = [], ...row } = rowOf(await grade(), '102');
+    const entries = [{ reason: 'marked-late', isForAll: false }] as const;
+    const earlier = { ...row, accepted: answerDoubts(holds, entries, row, undefined).marks };
+    const openWith = (changes: object) =>
+      answerDoubts(
+        holds.map((one) => ({ ...one, ...changes })),
+        entries,
+        row,
+        earlier,
+      ).open;
+    expect(openWith({ text: 'Other words.', advice: 'Other advice.' })).toEqual([]);
+    expect(openWith({ claims: [] })).toHaveLength(1);
+  });
+
+  test("doesn't cover an upload that arrives between reading the line and grading again", async () => {
+    onCanvas('_LATE');
+    await acceptOffer();
+    remove('class/bergbo_LATE_102_7_toy.ts');
+    toy.write('class/bergbo_LATE_102_9_toy.ts');
+    expect(ofBo(await grade())).toEqual(['marked-late']);
   });
 
   test("under a lab doesn't count for the next week's lab", async () => {
@@ -76,7 +98,7 @@ describe('accept', () => {
   });
 
   test('is offered with the students who are already accepted', async () => {
-    set({ late: LATE });
+    set({ late: LATE, accept: { missing: ['bo'] } });
     await acceptOffer();
     toy.handIn('class/bo');
     expect(await acceptOffer()).toBe('no-time: [ann, bo]');

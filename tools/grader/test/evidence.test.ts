@@ -4,6 +4,7 @@ import type { GradingConfig, SubmissionResult } from '../src/index.ts';
 import { makeLab, makeTest, rowOf, ToyClass, TOY, type How } from './helpers.ts';
 
 const ROSTER = 'id,name\n1001,Ann Archer\n1002,Bob Baker\n1003,Cy Chen\n1004,Dee Diaz\n';
+const MISSING = 'No work was found.';
 
 let toy: ToyClass;
 beforeEach(() => {
@@ -50,7 +51,7 @@ describe('a file that cannot be graded', () => {
     expect(await scores(ROSTER, ['1001/toy.ts', '1004/toy.ts', 'notes.txt', file])).toEqual({
       '1001': 15,
       '1002': naming(file.split('/').at(-1) ?? ''),
-      '1003': 0,
+      '1003': MISSING,
       '1004': 15,
     });
   });
@@ -86,9 +87,9 @@ describe('a file that cannot be graded', () => {
   });
 });
 
-test('a clone without any work, and code that does not build, still get 0', async () => {
+test('a clone without any work is missing, and code that does not build gets 0', async () => {
   const files = ['1001/README.md', '1001/package.json', '1001/labs/toy/starter/toy.ts', 'broken/toy.ts'];
-  expect(await scores(`${ROSTER}broken,Eve Evans\n`, files)).toMatchObject({ '1001': 0, broken: 0 });
+  expect(await scores(`${ROSTER}broken,Eve Evans\n`, files)).toMatchObject({ '1001': MISSING, broken: 0 });
 });
 
 describe('a student without a submission', () => {
@@ -102,7 +103,7 @@ describe('a student without a submission', () => {
     ['submission_tag', 'submit/manual-2026-10-09T09-00-00Z', ''],
   ])('doesn\'t get 0 if the column "%s" says "%s"', async (column, yes, no) => {
     const found = await scores(`id,${column}\n1,\n2,${yes}\n3,${no}\n`, ['1/toy.ts']);
-    expect(found).toEqual({ '1': 15, '2': expect.any(String), '3': 0 });
+    expect(found).toEqual({ '1': 15, '2': expect.any(String), '3': MISSING });
   });
 
   test("doesn't get 0 during an extension", async () => {
@@ -113,11 +114,10 @@ describe('a student without a submission', () => {
       '1': 15,
       '2': naming('until 2026-10-04 23:59:00 UTC+02:00'),
       '3': naming('until 2026-10-05 23:59:00 UTC+02:00'),
-      '4': 0,
-      '5': 0,
-      '6': 0,
+      '4': MISSING,
+      '5': MISSING,
+      '6': MISSING,
     });
-    expect(await scores(roster, [])).toMatchObject({ '3': naming('may still be running'), '5': 0, '6': 0 });
   });
 
   test("doesn't get 0 for a clone without work during an extension", async () => {
@@ -125,18 +125,18 @@ describe('a student without a submission', () => {
     const files = ['1/toy.ts', '2/README.md', '3/README.md'];
     const late = { due: '2026-10-01T23:59:00+02:00' };
     const found = await scores('id,extension\n1,5\n2,5\n3,1\n', files, { late });
-    expect(found).toEqual({ '1': 15, '2': naming('has an extension until'), '3': 0 });
+    expect(found).toEqual({ '1': 15, '2': naming('has an extension until'), '3': MISSING });
   });
 
   test("doesn't get 0 if a file name spells out the umlauts in their name", async () => {
     const found = await scores(`${ROSTER}1005,Jürgen Müller\n`, ['1001/toy.ts', 'JuergenMueller.rar']);
-    expect(found).toMatchObject({ '1003': 0, '1005': naming('JuergenMueller.rar') });
+    expect(found).toMatchObject({ '1003': MISSING, '1005': naming('JuergenMueller.rar') });
   });
 
-  test("gets 0 although classmates with the same name can't be told apart, and others work in groups", async () => {
+  test("is only missing although namesakes can't be told apart, and others work in groups", async () => {
     const roster = 'id,name,group\n1,Ann Archer,Owls\n2,Li Wei,\n3,Li Wei,\n4,Dee Diaz,\n';
     const found = await scores(roster, ['Owls/toy.ts', 'Wei Li/toy.ts']);
-    expect(found).toMatchObject({ '1': 15, '2': naming("may be this student's work"), '4': 0 });
+    expect(found).toMatchObject({ '1': 15, '2': naming("may be this student's work"), '4': MISSING });
   });
 
   test.each(['Li Wei/toy.ts', 'wei_li_toy.ts', 'Li Wei_77_assignsubmission_file/toy.ts'])(
@@ -144,13 +144,13 @@ describe('a student without a submission', () => {
     async (file) => {
       const found = await scores(`${ROSTER}1005,Li Wei\n1006,Li Wei\n`, ['1001/toy.ts', '1002/toy.ts', file]);
       const perhaps = naming("may be this student's work");
-      expect(found).toMatchObject({ '1003': 0, '1005': perhaps, '1006': perhaps });
+      expect(found).toMatchObject({ '1003': MISSING, '1005': perhaps, '1006': perhaps });
     },
   );
 
-  test('gets 0 although someone who left the course has the same last name', async () => {
+  test('is only missing although someone who left the course has the same last name', async () => {
     const files = ['archerann_1001_1_toy.ts', 'bakerbob_1002_2_toy.ts', 'chenmax_999_3_toy.ts'];
-    expect((await scores(ROSTER, files))['1003']).toBe(0);
+    expect((await scores(ROSTER, files))['1003']).toBe(MISSING);
   });
 });
 
@@ -166,7 +166,7 @@ describe('a group', () => {
       '1001': naming('another group'),
       '1002': naming('outside the group'),
       '1003': 15,
-      '1004': 0,
+      '1004': MISSING,
     });
   });
 
@@ -186,14 +186,14 @@ describe('a group', () => {
     expect(await scores(roster(group, group, '5', '5'), [file])).toEqual({
       '1001': 15,
       '1002': 15,
-      '1003': 0,
-      '1004': 0,
+      '1003': MISSING,
+      '1004': MISSING,
     });
   });
 
   test('with a short number is recognized at the start of a file name', async () => {
     const found = await scores(roster('7', '7', '5', '2'), ['5/toy.ts', '07_lab2.rar']);
-    expect(found).toEqual({ '1001': naming('.rar'), '1002': naming('.rar'), '1003': 15, '1004': 0 });
+    expect(found).toEqual({ '1001': naming('.rar'), '1002': naming('.rar'), '1003': 15, '1004': MISSING });
   });
 
   test('is not mixed up with one that differs only in a zero', async () => {

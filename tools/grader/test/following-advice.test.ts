@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 
 async function rows(): Promise<SubmissionResult[]> {
-  return (await toy.grade({ config })).results.submissions;
+  return (await toy.grade({ config: { accept: { missing: ['002', 'ml'] }, ...config } })).results.submissions;
 }
 
 /** Each student's points, or `held`. */

@@ -23,7 +23,7 @@ import {
   underPenalty,
   useNewClass,
 } from './held-class.ts';
-import { rowOf } from './helpers.ts';
+import { rowOf, ScriptedEngine, TOY } from './helpers.ts';
 
 useNewClass();
 
@@ -84,20 +84,37 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
     advice: ["out of the class's folder", () => remove('class/bo')],
     gets: 15,
   },
-  'maybe-handed-in': {
-    arises: () => roster('id,status', 'ann,', 'bo,Submitted'),
+  missing: {
+    arises: () => undefined,
     wouldGet: 0,
-    advice: ["Put the work into the class's folder", () => toy.handIn('class/bo')],
+    advice: ['Download the submissions again', () => toy.handIn('class/bo')],
+    gets: 15,
+  },
+  'broken-upload': {
+    arises: async () => {
+      toy.handIn('class/bo');
+      await grade();
+      toy.write('class/bo/toy.ts', 'export const');
+      const engine = new ScriptedEngine([TOY], () => 'pass');
+      const { buildSources } = engine;
+      engine.buildSources = (sources, lab) =>
+        buildSources(sources.name === 'bo' ? { ...sources, name: 'broken' } : sources, lab);
+      runAs({ engine });
+    },
+    wouldGet: 0,
+    advice: ['put it back', () => (toy.handIn('class/bo'), runAs({}))],
     gets: 15,
   },
   'outdated-download': {
     arises: async () => {
       toy.handIn('class/bo');
+      underPenalty();
+      reported(PUNCTUAL);
       await grade();
-      remove('class/bo');
+      reported('2026-10-03 10:00');
     },
-    wouldGet: 0,
-    advice: ['Put the work back', () => toy.handIn('class/bo')],
+    wouldGet: 12,
+    advice: ["class list is this assignment's", () => reported(PUNCTUAL)],
     gets: 15,
   },
   unreadable: {
@@ -173,12 +190,6 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
     advice: ['column "extension"', () => underPenalty('bo,,2026-10-04 23:59')],
     gets: 15,
   },
-  'partial-download': {
-    arises: () => roster('id', 'ann', 'bo', 'cy', 'di', 'ed', 'flo'),
-    wouldGet: 0,
-    advice: ['"partial-download: all"', () => set({ accept: { 'partial-download': 'all' } })],
-    gets: 0,
-  },
   'unknown-extensions': {
     arises: () => onGradescope(),
     wouldGet: 10.5,
@@ -245,8 +256,8 @@ const TROUBLES: Record<Exclude<HoldReason, Elsewhere>, Trouble> = {
   'not-due': {
     arises: () => set({ late: { ...LATE, due: '2026-10-21 23:59:00', penaltyPerDay: 0 } }),
     wouldGet: 0,
-    advice: ['after the deadline', () => vi.setSystemTime('2026-10-22T00:00:00Z')],
-    gets: 0,
+    advice: ['after the deadline', () => (vi.setSystemTime('2026-10-22T00:00:00Z'), toy.handIn('class/bo'))],
+    gets: 15,
   },
   'early-download': {
     arises: () => {
@@ -269,7 +280,9 @@ type Reason = keyof typeof TROUBLES;
 const REASONS = Object.keys(TROUBLES) as Reason[];
 const UNFINISHED: readonly Reason[] = ['internal-error', 'interrupted'];
 const UNOFFERED: readonly Reason[] = REASONS.filter(
-  (reason) => TROUBLES[reason].wouldGet === 0 || reason === 'several-submissions',
+  (reason) =>
+    (TROUBLES[reason].wouldGet === 0 && reason !== 'missing' && reason !== 'broken-upload') ||
+    reason === 'several-submissions',
 );
 
 /** Grades a class with this trouble, and returns its entry in the teacher's list. */
@@ -349,7 +362,7 @@ test('work that an earlier grading had is held while the folder lacks it', async
   toy.handIn('class/bo');
   expect(ofBo(await grade())).toBe(15);
   remove('class/bo');
-  const gone = ['outdated-download'];
+  const gone = ['missing'];
   expect([ofBo(await grade()), ofBo(await grade())]).toEqual([gone, gone]);
   toy.handIn('class/bo');
   expect(ofBo(await grade())).toBe(15);
@@ -492,14 +505,13 @@ test('the report opens with the held grades, and has no such list if all are set
   expect(renderReport((await grade()).results)).not.toContain('is held');
 });
 
-test('a due date with the wrong year holds the whole class in one group, until it is corrected', async () => {
+test('a due date with the wrong year holds all work in one group, until it is corrected', async () => {
   toy.handIn('class/bo');
-  roster('id', 'ann', 'bo', 'absent');
   underPenalty('bo,2026-10-02 10:00');
   set({ late: { ...LATE, due: '2025-10-01 23:59:00' } });
   const groups = groupHeld((await grade()).results.submissions);
   expect(groups).toMatchObject([
-    { reason: 'odd-date', advice: expect.stringContaining('`due`'), grades: [{}, {}, {}] },
+    { reason: 'odd-date', advice: expect.stringContaining('`due`'), grades: [{}, {}] },
   ]);
   expect(groups[0]?.accept).toBeUndefined();
   set({ late: LATE });

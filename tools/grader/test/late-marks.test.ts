@@ -1,5 +1,7 @@
+import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { grade, LATE, ofBo, remove, roster, set, times, toy, useNewClass } from './held-class.ts';
+import { rowOf } from './helpers.ts';
 
 useNewClass();
 
@@ -8,7 +10,7 @@ const SUBMITTED = 'Submitted for grading';
 
 /** Ann is late, and Moodle says so in her status. */
 function onMoodle(status: string, time: string, annsStatus = `${SUBMITTED} - 1 hour 1 min late`): void {
-  remove('class/ann');
+  rmSync(toy.in('class/ann'), { recursive: true, force: true });
   toy.handIn('class/Ann Ames_11_assignsubmission_file');
   toy.handIn('class/Bo Berg_12_assignsubmission_file');
   const worksheet = [
@@ -31,9 +33,47 @@ test.each([
   expect(ofBo(await grade())).toEqual(expected);
 });
 
-test('a platform that marks nobody as late may have no due date, so the listed time decides', async () => {
+test('Moodle may be in another zone even if it marks nobody as late', async () => {
   onMoodle(SUBMITTED, AFTER, SUBMITTED);
+  expect(ofBo(await grade())).toEqual(['disputed-lateness']);
+});
+
+test.each(['21 hours 31 mins late', '21 Stunden 31 Minuten zu spät'])(
+  'a worksheet from another zone that says "%s" is held until it is downloaded in the right one',
+  async (remark) => {
+    onMoodle(`${SUBMITTED} - ${remark}`, '2026-10-03 03:30');
+    const { holds } = rowOf(await grade(), '12');
+    expect(holds).toMatchObject([
+      { reason: 'disputed-lateness', advice: expect.stringContaining('profile') },
+    ]);
+    onMoodle(`${SUBMITTED} - ${remark}`, '2026-10-02 21:30');
+    expect(ofBo(await grade())).toBe(13.5);
+  },
+);
+
+test('another zone holds nothing if both readings cost the same', async () => {
+  onMoodle(`${SUBMITTED} - 2 hours 1 min late`, '2026-10-02 08:00');
   expect(ofBo(await grade())).toBe(13.5);
+});
+
+test.each([
+  ['23:59:59', 15],
+  ['23:59:00', ['marked-late']],
+])("work that is 40 seconds after Moodle's 23:59 gives, if it's due at %s, %j", async (due, expected) => {
+  onMoodle(`${SUBMITTED} - 40 secs late`, '2026-10-01 23:59');
+  set({ late: { ...LATE, due: `2026-10-01 ${due}` } });
+  expect(ofBo(await grade())).toEqual(expected);
+});
+
+test("a reopened attempt without an upload isn't described as work that was handed in", async () => {
+  onMoodle('Reopened', AFTER);
+  remove('class/Bo Berg_12_assignsubmission_file');
+  const graded = await grade();
+  expect(rowOf(graded, 'bo').holds).toMatchObject([
+    { reason: 'missing', text: 'The attempt was reopened, and has no new upload.' },
+  ]);
+  onMoodle(SUBMITTED, BEFORE);
+  expect(ofBo(await grade())).toBe(15);
 });
 
 test("a time that the teacher has corrected isn't contradicted by Moodle's status", async () => {

@@ -1,12 +1,12 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { readClassLists } from '../src/config/class-lists.ts';
-import { gradingSchema } from '../src/index.ts';
+import { exportResults, gradingSchema } from '../src/index.ts';
 import { groupHeld, howToSettle } from '../src/points/held.ts';
 import {
   config,
   downloadEarly,
   grade,
-  LATE,
   ofBo,
   onCanvas,
   remove,
@@ -21,6 +21,7 @@ useNewClass();
 
 test('a download from before the deadline gives no 0, however late it is graded', async () => {
   const downloadAgain = downloadEarly('cruzcy_103_7_toy.ts');
+  set({ accept: { missing: ['bo'] } });
   expect([ofBo(await grade()), ofBo(await grade())]).toEqual([['early-download'], ['early-download']]);
   downloadAgain();
   expect(ofBo(await grade())).toBe(0);
@@ -31,24 +32,77 @@ test('full points from an early download are settled', async () => {
   expect(ofBo(await grade())).toBe(15);
 });
 
-test("missing work is held if `due` is last year's and no work has a time", async () => {
-  set({ late: { ...LATE, due: '2025-10-21 23:59:00' } });
-  expect([ofBo(await grade()), ofBo(await grade())]).toEqual([['odd-date'], ['odd-date']]);
-  set({ accept: { 'odd-date': 'all' } });
-  expect(ofBo(await grade())).toBe(0);
+/** Copies the line that the list offers into the settings. */
+async function confirm(): Promise<string | undefined> {
+  const line = groupHeld((await grade()).results.submissions)[0]?.accept;
+  set({ accept: gradingSchema.shape.accept.parse(parse(line ?? '{}')) });
+  return line;
+}
+
+test.each(['', 'Enrolled', 'No submission', 'Missing'])(
+  'a student with the status "%s" gets 0 only once the teacher copies the line',
+  async (status) => {
+    roster('id,status', 'ann,', `bo,${status}`, `cy,${status}`);
+    expect(ofBo(await grade())).toEqual(['missing']);
+    expect(await confirm()).toBe('missing: [bo, cy]');
+    expect([ofBo(await grade()), ofBo(await grade())]).toEqual([0, 0]);
+  },
+);
+
+test('the export leaves the cells empty, and gives their number and the line', async () => {
+  roster('id', 'ann', 'bo', 'cy');
+  const { content, notes } = exportResults('csv', { results: (await grade()).results, env: {} });
+  expect(content).toContain('\nbo,,,bo,,15,');
+  expect(notes).toEqual([expect.stringMatching(/2 students have no work.*missing: \[bo, cy\]$/)]);
 });
 
-test('a 0 for missing work stays settled in a regrade a year later', async () => {
-  set({ late: LATE });
+test("the line doesn't cover a student who joins later, and outlasts one who leaves", async () => {
+  roster('id', 'ann', 'cy');
+  await confirm();
   await grade();
-  vi.setSystemTime('2027-10-20T12:00:00Z');
-  expect(ofBo(await grade())).toBe(0);
+  roster('id', 'ann', 'bo');
+  expect([ofBo(await grade()), ofBo(await grade())]).toEqual([['missing'], ['missing']]);
+});
+
+test.each([true, false])(
+  "the line doesn't cover work that arrives and vanishes (shown first: %s)",
+  async (isShown) => {
+    if (isShown) await grade();
+    set({ accept: { missing: ['bo'] } });
+    toy.handIn('class/bo');
+    expect(ofBo(await grade())).toBe(15);
+    remove('class/bo');
+    expect([ofBo(await grade()), ofBo(await grade())]).toEqual([['missing'], ['missing']]);
+    expect(await confirm()).toBeUndefined();
+  },
+);
+
+test('a 0 is held again once the list shows a submission', async () => {
+  await confirm();
+  roster('id,status', 'ann,', 'bo,Submitted');
+  expect(ofBo(await grade())).toEqual(['missing']);
+});
+
+test('a 0 by name for work that has vanished stays settled', async () => {
+  toy.handIn('class/bo');
+  await grade();
+  remove('class/bo');
+  await grade();
+  set({ accept: { missing: ['bo'] } });
+  expect([ofBo(await grade()), ofBo(await grade())]).toEqual([0, 0]);
+});
+
+test('no `all` gives a 0 for missing work', async () => {
+  expect(gradingSchema.shape.accept.safeParse({ missing: 'all' }).success).toBe(false);
+  roster('id,status', 'ann,', 'bo,Excused');
+  set({ accept: gradingSchema.shape.accept.parse({ excused: 'all', 'partial-download': 'all' }) });
+  expect(ofBo(await grade())).toEqual(['missing']);
 });
 
 test.each([
   ['Toy (7)', 'EX', ['excused']],
   ['Toy [Total Pts: 15 Score] |7', 'In Progress', ['draft']],
-  ['Quiz (8)', 'EX', 0],
+  ['Quiz (8)', 'EX', ['missing']],
 ])('with the column %s, a student without work whose cell is %s gets %j', async (title, cell, outcome) => {
   roster(`id,name,${title}`, 'ann,Ann Ames,', `bo,Bo Berg,${cell}`);
   expect(ofBo(await grade())).toEqual(outcome);

@@ -138,7 +138,7 @@ test.each([
     toy.handIn('class/Bo Ek_102_assignsubmission_file');
     const { results } = await grade([
       `${header}\n${word}101,Ann Lee,ann@x.edu,OK,20,100.00,${yes},${time(1)},${time(5)},\n` +
-        `${word}102,Bo Ek,bo@x.edu,OK,,100.00,${yes},${time(3)},-,Good\n`,
+        `${word}102,Bo Ek,bo@x.edu,OK - 1 d 10 h,,100.00,${yes},${time(3)},-,Good\n`,
     ]);
     expect(results.submissions).toMatchObject([
       { status: 'graded', points: 15, students: [{ name: 'Ann Lee', email: 'ann@x.edu' }] },

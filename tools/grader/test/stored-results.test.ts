@@ -121,10 +121,6 @@ describe('a grade of 1.9.0', () => {
 
   test.each([
     ['a note that we have never seen', { notes: ['Something is odd.'] }],
-    [
-      'no work, because its deadline is unknown',
-      { labs: [{ ...row.labs[0], status: 'missing', tests: [] }] },
-    ],
     ["Gradescope's lateness", { late, exportName: 'submission_12/' }],
   ])('is held with %s', (_about, changes) => {
     expect(opened(changes)?.status).toBe('not-graded');
@@ -136,6 +132,7 @@ describe('a grade of 1.9.0', () => {
 
   test.each([
     ['harmless notes', { late, notes: ['raft.ts was found in "src".', 'Ann gets 22.5 points.'] }],
+    ['a 0 for missing work', { labs: [{ ...row.labs[0], status: 'missing', tests: [] }] }],
     ['an override of the total', { notes: [LATE], override: { earned: 1, reason: 'ill' } }],
   ])('is settled with %s', (_about, changes) => {
     expect(opened(changes)?.status).toBe('graded');

@@ -170,9 +170,9 @@ describe('a download from Gradescope that is 73 hours late', () => {
 
   test.each([
     ['00:00:00', 'counts this as 00:00:00 late'],
-    ['0:00', 'counts this as 00:00:00 late'],
+    ['0:00', 'counts this as 0:00 late'],
     ['01:00:01', 'counts this as 01:00:01 late, not 73:00:01'],
-    ['1:00', 'counts this as 01:00:00 late'],
+    ['1:00', 'counts this as 1:00 late'],
     ['71:30:00', 'counts this as 71:30:00 late'],
     ['97:00:01', 'counts this as 97:00:01 late'],
     ['', 'has no extensions'],

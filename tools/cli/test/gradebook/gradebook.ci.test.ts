@@ -205,7 +205,7 @@ test.for(NAMES)(
 );
 
 test.for(NAMES)(
-  'on %s, a class of 150 with ordinary troubles is settled in two steps at most',
+  'on %s, a class of 150 with ordinary troubles is settled in three steps at most',
   async (platform, { annotate }) => {
     const drawn = await fc.sample(fc.noBias(teamWith(5)), { seed: SEED, numRuns: 150 });
     const teacher = new Teacher(new Term(teamsOf(drawn, platform), LAST_DAY_OF_TERM), platform, 100);
@@ -214,7 +214,7 @@ test.for(NAMES)(
     await annotate(
       `${held.length} of ${teacher.term.students.length} held, settled in ${teacher.steps} steps`,
     );
-    expect(teacher.steps).toBeLessThanOrEqual(2);
+    expect(teacher.steps).toBeLessThanOrEqual(3);
     teacher.clear();
   },
 );

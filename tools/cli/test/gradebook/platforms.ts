@@ -128,7 +128,9 @@ const moodle: Platform = {
       const team = term.teamOf(one);
       const [work, days] = [term.workOf(team, assignment), team.extraDays[assignment]];
       const extension = days === 0 ? '' : ` - Extension granted until: ${inWords(DUE_MS + days * DAY_MS)}`;
-      const status = (work === undefined ? 'No submission' : 'Submitted for grading') + extension;
+      const lateDays = (work?.day ?? 0) - days;
+      const late = lateDays > 0 ? ` - ${lateDays > 1 ? `${lateDays - 1} days ` : ''}19 hours late` : '';
+      const status = (work === undefined ? 'No submission' : `Submitted for grading${late}`) + extension;
       const time = work === undefined ? '-' : inWords(timeOn(work.day));
       const person = [`Participant ${participant(column, one)}`, nameOf(one), emailOf(one), status];
       const group = hasPairs(column) ? [`Team ${team.number}`] : [];

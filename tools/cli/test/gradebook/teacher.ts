@@ -139,7 +139,12 @@ export class Teacher {
       for (const hold of holds) {
         const { reason, advice } = hold;
         const override = desk.overrides.get(student);
-        if (advice.includes('column "handed in"')) desk.lookUpTime(student);
+        // The teacher knows whether the download is complete, and whether an extension is running.
+        if (reason === 'missing' && hold.claims?.length === 0) {
+          const hasWork = term.workOf(term.teamOf(student), assignment, desk.downloadedOn) !== undefined;
+          if (!hasWork && term.earned(student, assignment, desk.downloadedOn) === 0)
+            desk.accept(student, hold);
+        } else if (advice.includes('column "handed in"')) desk.lookUpTime(student);
         else if (advice.includes('column "extension"')) desk.typedExtensions.add(student);
         else if (advice.includes('If both are current, accept')) desk.accept(student, hold);
         else if (reason === 'override-scope')
@@ -234,7 +239,13 @@ export class Teacher {
     // Brightspace's files have only names. If half of them fit no single student, the list may be another class's.
     const isListOdd = senders.filter((one) => term.hasNamesake(one)).length * 2 >= senders.length;
     const isAmbiguous = this.#name === 'brightspace' && (term.hasNamesake(student) || isListOdd);
-    return hasUnclearTime || hasOverride || isAmbiguous || term.canEarnMore(student, assignment, term.today);
+    return (
+      work === undefined ||
+      hasUnclearTime ||
+      hasOverride ||
+      isAmbiguous ||
+      term.canEarnMore(student, assignment, term.today)
+    );
   }
 
   #heldIn(assignment: Assignment): Map<Student, Hold[]> {

@@ -1,16 +1,13 @@
 import { squeeze, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import type { RosterEntry } from '../config/roster.ts';
-import { hold, HOLD_REASONS, type Hold } from '../formats/holds.ts';
+import { aboutUploads, hold, type Hold } from '../formats/holds.ts';
+import { claim, type Presence } from '../formats/claims.ts';
 import type { Submission } from '../formats/submission.ts';
 import { deadlineOf, type LatePolicy } from '../time/late.ts';
-import { formatTime, parseExtension } from '../time/moments.ts';
-import { DAY_MS } from '../time/zones.ts';
+import { formatTime } from '../time/moments.ts';
 
-/*
- * A student without a submission gets 0 only if their deadline has passed and there is no sign that they handed
- * something in. The functions here look for such signs and describe each in a sentence.
- */
+/* Compares the lists' claims about whether a student has handed in with what the class's folder has. */
 
 /** What a stage tells the teacher about a student. */
 export interface Remarks {
@@ -25,43 +22,53 @@ export function remarksOnIgnored(files: readonly string[]): Remarks {
   const isCompiled = (file: string): boolean => /\.[mc]?js$/i.test(file);
   return {
     notes: files.filter(isCompiled).map(textOf),
-    holds: files.filter((file) => !isCompiled(file)).map((file) => hold('unclear-files', textOf(file))),
+    holds: files
+      .filter((file) => !isCompiled(file))
+      .map((file) => aboutUploads(hold('unclear-files', textOf(file)), [file])),
   };
 }
 
-const CHECK_LIST = `Check that the class list is this assignment's. ${HOLD_REASONS['maybe-handed-in'].advice}`;
+const FIND_WORK =
+  "Check that the class list is this assignment's. Put the work into the class's folder, with the student's id in " +
+  'its name. If there is none, override the total with 0.';
+const FIND_ATTEMPT =
+  "Wait for the new upload. To grade the earlier attempt, put its files into the class's folder, with the " +
+  "student's id in its name. To keep its points, override the total.";
 
-/** Returns what the class list says about a submission of this student, if anything. */
-export function evidenceInList({
-  handedIn = '',
-  status,
-  hasTypedScore,
-  ...entry
-}: Partial<RosterEntry>): Hold | undefined {
-  const mark = /\d{2}/.test(handedIn)
-    ? handedIn
-    : [status, handedIn].find((text) => text !== undefined && SUBMITTED.test(text));
-  if (mark !== undefined)
-    return hold(
-      'maybe-handed-in',
-      `The class list says that work was handed in (${mark}), but it isn't here. Download it.`,
-      CHECK_LIST,
-    );
-  if (/^(ex$|excused|exempt|entschuldigt)/i.test(status ?? handedIn))
-    return hold('excused', `The class list marks the student as "${status ?? handedIn}".`);
+/** Returns what the class list claims about the work of a student who has none in the folder, if anything. */
+export function evidenceInList(entry: Partial<RosterEntry>): Hold | undefined {
+  const { handedIn = '', presence, hasTypedScore } = entry;
+  if (/\d{2}/.test(handedIn)) return doubtOnAbsence({ state: 'submitted', text: handedIn });
+  const doubt = presence && doubtOnAbsence(presence);
+  if (doubt !== undefined) return doubt;
   const name = entry.repository ?? entry.submissionTag;
-  if (name !== undefined)
-    return hold(
-      'maybe-handed-in',
-      `The class list names ${show(name)}, but it isn't here. Download it.`,
-      CHECK_LIST,
-    );
+  if (name !== undefined) {
+    const text = `The class list names ${show(name)}, but it isn't here. Download it.`;
+    return { ...hold('missing', text, FIND_WORK), claims: [claim('upload', 'list', name)] };
+  }
   if (hasTypedScore !== true) return undefined;
-  return hold(
-    'maybe-handed-in',
-    'There is no submission, but a teacher has entered a score.',
-    'Override the total with that score.',
-  );
+  const text = 'There is no submission, but a teacher has entered a score.';
+  return {
+    ...hold('missing', text, 'Override the total with that score.'),
+    claims: [claim('points', 'list', '')],
+  };
+}
+
+function doubtOnAbsence({ state, text }: Presence): Hold | undefined {
+  const claims = [claim('presence', 'list', text)];
+  switch (state) {
+    case 'absent':
+      return undefined;
+    case 'excused':
+      return { ...hold('excused', `The class list marks the student as "${text}".`), claims };
+    case 'reopened':
+      return { ...hold('missing', 'The attempt was reopened, and has no new upload.', FIND_ATTEMPT), claims };
+    case 'draft':
+    case 'submitted': {
+      const said = `The class list says that work was handed in (${text}), but it isn't here. Download it.`;
+      return { ...hold('missing', said, FIND_WORK), claims };
+    }
+  }
 }
 
 /**
@@ -69,17 +76,17 @@ export function evidenceInList({
  * and only Blackboard's own download shows which is ours: its names start with the title.
  */
 export function evidenceInGradebook(
-  { ungraded = [] }: RosterEntry,
+  { columns = [] }: RosterEntry,
   submissions: readonly Submission[],
 ): Hold | undefined {
   const name = submissions.find(({ platform }) => platform === 'Blackboard')?.exportName;
   const starts = name?.split('_').map((_, i, parts) => squeeze(parts.slice(0, i + 1).join('')));
-  const title = ungraded.find((one) => starts?.includes(squeeze(one)) ?? true);
-  if (title === undefined) return undefined;
-  return hold(
-    'maybe-handed-in',
-    `The class list says that work for ${show(title)} needs grading, but it isn't here. Download it.`,
+  const column = columns.find(
+    ({ state, title }) => state === 'submitted' && (starts?.includes(squeeze(title)) ?? true),
   );
+  if (column === undefined) return undefined;
+  const text = `The class list says that work for ${show(column.title)} needs grading, but it isn't here. Download it.`;
+  return { ...hold('missing', text, FIND_WORK), claims: [claim('presence', 'list', column.text)] };
 }
 
 /**
@@ -91,47 +98,20 @@ export function evidenceInColumn(
   entries: readonly RosterEntry[],
   isOurs: (title: string) => boolean,
 ): Hold | undefined {
-  const { text } = entries.flatMap(({ marks = [] }) => marks).find(({ title }) => isOurs(title)) ?? {};
-  if (text === undefined) return undefined;
-  return UNFINISHED.test(text)
-    ? hold('draft', `The class list says "${text}".`)
-    : evidenceInList({ status: text });
+  const cell = entries.flatMap(({ columns = [] }) => columns).find(({ title }) => isOurs(title));
+  return cell && (cell.state === 'draft' ? describeDraft(cell) : doubtOnAbsence(cell));
 }
 
-/** Matches a status that means "submitted", in every language that we support for rosters. */
-const SUBMITTED = new RegExp(
-  '^(?:(?:yes|y|x|true|1|ja|oui|sí|是|✓)$|submitted|draft|graded|ungraded|needs grading|late|on time|turned in|' +
-    'handed in|zur bewertung|abgegeben|entwurf|remis|brouillon|enviado|entregado|borrador|rascunho|tramès|' +
-    'consegnato|bozza|ingestuurd|ingeleverd|inlämnad|inskickad|已提交|已交|草稿)',
-  'i',
-);
-
-/** Matches a status that means that the student hasn't declared their work final. Moodle exports such work too. */
-const UNFINISHED = new RegExp(
-  '^(?:draft|reopened|no submission|not submitted|in progress|entwurf|erneut geöffnet|keine abgabe|brouillon|' +
-    'borrador|rascunho|bozza|esborrany|concept|utkast|草稿|未提交)',
-  'i',
-);
-
-/** Holds work that the class list says was never submitted. */
+/** Holds work that the student hasn't declared final. Moodle exports such work too. */
 export function doubtOnDraft(entries: readonly RosterEntry[]): Hold[] {
-  const status = entries.map((entry) => entry.status ?? '').find((text) => UNFINISHED.test(text));
-  return status === undefined ? [] : [hold('draft', `The class list says "${status}".`)];
+  const unfinished = entries
+    .flatMap(({ presence }) => presence ?? [])
+    .find(({ state }) => state !== 'submitted' && state !== 'excused');
+  return unfinished === undefined ? [] : [describeDraft(unfinished)];
 }
 
-/** A few absent students are ordinary in a class of any size. */
-const ORDINARY_ABSENCES = 4;
-
-/**
- * Doubts a download that lacks over a third of the class, because platforms can filter it by section. A student
- * with a listed status or an extension doesn't count.
- */
-export function doubtOnAbsences(absent: readonly RosterEntry[], classSize: number): Hold | undefined {
-  const unexplained = absent.filter(
-    (entry) => (entry.status ?? entry.extendedTo ?? entry.extraDays) === undefined,
-  ).length;
-  if (unexplained <= ORDINARY_ABSENCES || unexplained * 3 <= classSize) return undefined;
-  return hold('partial-download', 'Over a third of the students have no work in the download.');
+function describeDraft({ text }: Presence): Hold {
+  return { ...hold('draft', `The class list says "${text}".`), claims: [claim('presence', 'list', text)] };
 }
 
 /**
@@ -144,7 +124,7 @@ export function doubtUntil(untilMs: number, policy: LatePolicy, nowMs: number): 
   const until = formatTime(untilMs, policy.zone);
   const text =
     untilMs > policy.dueMs ? `The student has an extension until ${until}.` : `The deadline is ${until}.`;
-  return hold('not-due', text);
+  return { ...hold('not-due', text), claims: [claim('deadline', 'teacher', untilMs)] };
 }
 
 /** Holds missing work if the class's deadline or the student's extension hasn't passed yet. */
@@ -153,18 +133,7 @@ export function doubtOnDeadline(
   policy: LatePolicy | undefined,
   nowMs: number,
 ): Hold | undefined {
-  if (policy !== undefined) return doubtUntil(deadlineOf(entries, policy), policy, nowMs);
-  const hasDays = entries.some(({ extraDays }) => extraDays !== undefined);
-  if (!hasDays && entries.every(({ extendedTo }) => extendedTo === undefined)) return undefined;
-  // Allow two extra days, because without a due date we know neither the time zone nor the time of day.
-  const isOver = ({ extendedTo = '' }: RosterEntry): boolean =>
-    (parseExtension(extendedTo, { zone: 'Z', dueMs: 0 }) ?? Infinity) + 2 * DAY_MS < nowMs;
-  if (!hasDays && entries.every(isOver)) return undefined;
-  return hold(
-    'not-due',
-    'The student has an extension that may still be running.',
-    'Set `late` in grading.yaml.',
-  );
+  return policy && doubtUntil(deadlineOf(entries, policy), policy, nowMs);
 }
 
 /**

@@ -2,6 +2,7 @@
  * A line of a platform's list describes a submission only if no id contradicts that. Moodle numbers the participants
  * anew for each assignment, Gradescope numbers each upload, and each assignment has its own repositories.
  */
+import { claim } from '../formats/claims.ts';
 import type { ExportName } from '../formats/export-names.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import type { ListedId, RosterEntry } from '../formats/roster-entry.ts';
@@ -53,7 +54,8 @@ export function doubtOnLine(compared: ComparedId | undefined): Hold[] {
   if (compared === undefined || !differs(compared)) return [];
   const { place, id, downloaded } = compared;
   const text = `${place}: this line is for submission ${id}, but the download has submission ${downloaded}.`;
-  return [hold('class-list', text, ADVICE)];
+  const claims = [claim('upload', 'list', id), claim('upload', 'download', downloaded)];
+  return [{ ...hold('class-list', text, ADVICE), claims }];
 }
 
 /** Checks for a list that contradicts most submissions. Its other lines can't be trusted either. */

@@ -1,4 +1,5 @@
 import { show } from '@lockstep/test-harness/load';
+import type { SubmissionResult } from '../formats/results.ts';
 
 /** The notes that only record where the grader found a file. Large classes have dozens of them. */
 export const ROUTINE_NOTES = {
@@ -7,7 +8,10 @@ export const ROUTINE_NOTES = {
   renamed: (name: string, path: string): string => `${show(path)} was graded as ${show(name)}.`,
 };
 
-/** True for one of the {@link ROUTINE_NOTES}. Any other note may call for a decision by the teacher. */
-export function isRoutineNote(note: string): boolean {
-  return /^\S+ was found in "|^Used "|^".*" was graded as "/.test(note);
+/** Lists the row's notes that aren't routine. These may call for a decision by the teacher. */
+export function otherNotes({
+  notes = [],
+  routineNotes = [],
+}: Pick<SubmissionResult, 'notes' | 'routineNotes'>): string[] {
+  return notes.filter((note) => !routineNotes.includes(note));
 }

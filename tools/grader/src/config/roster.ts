@@ -1,6 +1,12 @@
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import { parseMoment, withPlainDates } from '../time/moments.ts';
 import { participantNumber, worksheetLayout } from '../formats/moodle-worksheet.ts';
+import {
+  latenessOnGradescope,
+  latenessOnMoodle,
+  presenceIn,
+  presenceInColumns,
+} from '../formats/list-claims.ts';
 import * as usual from './roster-columns.ts';
 import type { RosterColumns } from '../formats/schema.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
@@ -236,18 +242,26 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
   const [group, github] = [plainNumber(cell(row, at.group)), plainNumber(cell(row, at.github))];
   const [repository, submissionTag] = [repositoryOf(row, at), tagIn(cell(row, at.submissionTag))];
   const [status = '', ...remarks] = cell(row, at.status).split(' - ');
-  const { handedIn, ...extension } = timesOf(where, row, at);
+  const { handedIn: modified, ...extension } = timesOf(where, row, at);
+  const presence = presenceIn(status) ?? presenceIn(modified ?? '');
+  // The time of a reopened attempt is when the teacher reopened it.
+  const handedIn = presence?.state === 'reopened' ? undefined : modified;
+  const isOnMoodle = participantNumber(cell(row, at.participant)) !== undefined;
+  const lateness =
+    isOnMoodle && status !== '' && handedIn !== undefined
+      ? latenessOnMoodle(remarks, extension.extendedTo)
+      : latenessOnGradescope(cell(row, at.lateness));
+  const columns = presenceInColumns(row);
   const submitted = {
     ...(handedIn === undefined ? {} : { handedIn }),
     ...(repository === '' ? {} : { repository }),
     ...(submissionTag === '' ? {} : { submissionTag, ...pushTimeIn(submissionTag) }),
     ...(status === '' ? {} : { status }),
-    ...(remarks.some(isDuration) && { isMarkedLate: true as const }),
-    ...latenessIn(cell(row, at.lateness)),
+    ...(presence && { presence }),
+    ...(columns.length > 0 && { columns }),
+    ...(lateness && { lateness }),
     // Without a time, the line only names a student, which is true for any assignment.
     ...((handedIn ?? extension.extendedTo) === undefined ? {} : listedIdIn(where, row, at)),
-    ...ungradedIn(row),
-    ...marksIn(row),
   };
   return {
     id,
@@ -272,37 +286,6 @@ function listedIdIn(place: string, row: TableRow, at: Places): Pick<RosterEntry,
   if (participant !== undefined) return { listedId: { platform: 'Moodle', id: participant, place } };
   const id = plainNumber(cell(row, at.submissionId));
   return id === '' ? {} : { listedId: { platform: 'Gradescope', id, place } };
-}
-
-/** Reads Blackboard's columns, such as `Lab 2 [Total Pts: 100 Score] |4711`. */
-function ungradedIn(row: TableRow): Pick<RosterEntry, 'ungraded'> {
-  const ungraded = Object.entries(row).flatMap(([header, text]) =>
-    /^needs (grading|marking)/i.test(text) ? (/^(.*?) *\[[^[]*\] *\|\d+$/.exec(header)?.[1] ?? []) : [],
-  );
-  return ungraded.length === 0 ? {} : { ungraded };
-}
-
-/** In any language, Moodle's status has two remarks with digits: how late the work is, and an extension's date. */
-function isDuration(remark: string): boolean {
-  return /\p{Nd}/u.test(remark) && !/\p{Nd}{4}/u.test(remark);
-}
-
-/** Reads Canvas's columns, such as `Lab 2 (4711)`, and Blackboard's. */
-function marksIn(row: TableRow): Pick<RosterEntry, 'marks'> {
-  const marks = Object.entries(row).flatMap(([header, text]) => {
-    const isMark = /^(ex|excused|exempt|in progress)$/i.test(text);
-    const title = isMark ? /^(.*?) *(?:\(\d+\)|\[[^[]*\] *\|\d+)$/.exec(header)?.[1] : undefined;
-    return title === undefined ? [] : { title, text };
-  });
-  return marks.length === 0 ? {} : { marks };
-}
-
-/** Reads Gradescope's `73:00:01`. A spreadsheet may drop the first zero and the seconds. */
-function latenessIn(text: string): Pick<RosterEntry, 'isOnTime' | 'latenessMs'> {
-  const [, hours, minutes, seconds = '0'] = /^(\d+):(\d\d)(?::(\d\d))?$/.exec(text) ?? [];
-  if (hours === undefined) return {};
-  const latenessMs = ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1000;
-  return latenessMs === 0 ? { isOnTime: true } : { latenessMs };
 }
 
 /** Returns a submission's tag. Classroom 50's "Download scores" has it only in the URL of its release. */

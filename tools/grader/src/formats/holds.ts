@@ -1,5 +1,6 @@
 /* A grade is settled or held. A held grade has the status `not-graded`, and no export states it. */
 import * as z from 'zod';
+import { claim, claimSchema } from './claims.ts';
 
 /** What the teacher reads about a reason to hold a grade. */
 interface ReasonText {
@@ -7,6 +8,8 @@ interface ReasonText {
   readonly title: string;
   /** The step that settles the grade. */
   readonly advice: string;
+  /** The step may be to override the total, so the list explains how. */
+  readonly mayOverride?: true;
 }
 
 /** A term's own roster takes no times, and a platform's list is replaced by the next download. */
@@ -32,16 +35,19 @@ export const HOLD_REASONS = {
     title: 'A student has several submissions',
     advice: "Move those that don't count out of the class's folder.",
   },
-  'maybe-handed-in': {
-    title: 'Work may have been handed in',
+  missing: {
+    title: 'Work is missing',
     advice:
-      "Put the work into the class's folder, with the student's id in its name. " +
-      'If there is none, override the total with 0.',
+      'Download the submissions again if a section is missing, or once an extension has ended. ' +
+      'For other points than 0, override the total.',
+    mayOverride: true,
   },
-  'partial-download': {
-    title: 'Much of the class has no work',
+  'broken-upload': {
+    title: "A newer upload doesn't build",
     advice:
-      'Download the submissions of all sections. If they are complete, add "partial-download: all" under `accept`.',
+      "If the earlier upload counts, put it back into the class's folder, or override the total. " +
+      'Otherwise, accept the points.',
+    mayOverride: true,
   },
   'outdated-download': {
     title: "The class's folder lacks the newest work",
@@ -58,6 +64,7 @@ export const HOLD_REASONS = {
     advice:
       'Replace the submission with one complete copy, as source files or a zip archive. ' +
       'If there is none, override the total with 0.',
+    mayOverride: true,
   },
   'unclear-files': {
     title: "It's unclear which files to grade",
@@ -66,6 +73,7 @@ export const HOLD_REASONS = {
   'no-tests': {
     title: "The graded tests don't fit the work",
     advice: 'Grade the work by hand, and override the total.',
+    mayOverride: true,
   },
   'out-of-time': {
     title: 'Grading ran out of time',
@@ -80,11 +88,13 @@ export const HOLD_REASONS = {
     advice:
       "Run MIT's tests on the work. If they agree, accept the points, or override a total of 0 with 0. " +
       'Otherwise, override the total.',
+    mayOverride: true,
   },
   draft: {
     title: 'The work was never submitted',
     advice:
       "Check that the class list is this assignment's. If the work doesn't count, override the total with 0.",
+    mayOverride: true,
   },
   'marked-late': {
     title: 'The work is late by an unknown time',
@@ -109,6 +119,7 @@ export const HOLD_REASONS = {
   'odd-date': {
     title: 'A date is probably mistyped',
     advice: 'Correct the date.',
+    mayOverride: true,
   },
   'clock-change': {
     title: 'The penalty depends on your time zone',
@@ -141,6 +152,7 @@ export const HOLD_REASONS = {
   excused: {
     title: 'The student is excused',
     advice: 'Nothing is needed. To give points anyway, override the total.',
+    mayOverride: true,
   },
   'needs-review': {
     title: 'An earlier version asked for a review',
@@ -160,6 +172,11 @@ const UNFINISHED = ['internal-error', 'interrupted', 'needs-review'] as const;
 /** The reasons that `accept` in `grading.yaml` takes. */
 export const acceptableSchema = holdReasonSchema.exclude(UNFINISHED);
 
+/** True if the step that settles such a doubt may be an override of the total. */
+export function mayNeedOverride(reason: HoldReason): boolean {
+  return 'mayOverride' in HOLD_REASONS[reason];
+}
+
 /** True if the teacher may settle this doubt by accepting the points. */
 export function isAcceptable(reason: HoldReason): boolean {
   return acceptableSchema.safeParse(reason).success;
@@ -176,6 +193,10 @@ export const holdSchema = z.strictObject({
   text: z.string().describe("What is doubtful. It's for the teacher, and may name other students."),
   advice: z.string().describe('The step that settles the grade.'),
   lab: z.string().exactOptional().describe('Present if the doubt concerns only this lab.'),
+  claims: z
+    .array(claimSchema)
+    .exactOptional()
+    .describe('What the sources say. An acceptance covers only these claims, and this work.'),
   mark: z
     .string()
     .exactOptional()
@@ -193,4 +214,9 @@ export type Hold = z.infer<typeof holdSchema>;
  */
 export function hold(reason: HoldReason, text: string, advice: string = HOLD_REASONS[reason].advice): Hold {
   return { reason, text, advice };
+}
+
+/** Records the files or submissions that a doubt is about, so that its acceptance doesn't cover others. */
+export function aboutUploads(doubt: Hold, names: readonly string[]): Hold {
+  return { ...doubt, claims: names.map((name) => claim('upload', 'download', name)) };
 }

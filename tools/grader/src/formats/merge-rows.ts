@@ -1,5 +1,5 @@
 import { byName } from '@lockstep/runs';
-import type { LabResult, Results, SubmissionResult } from './results.ts';
+import type { Results, SubmissionResult } from './results.ts';
 
 /* Merges a regrade of some students into their class's results. */
 
@@ -80,17 +80,9 @@ export function mergeRows(
   return [...kept, ...now].sort(byName);
 }
 
-/** The reason in the row of a student who gets 0 for want of a submission. */
-export const NOTHING = 'Nothing was handed in.';
-
 /** True for the row of a student who has no submission. */
-export function isAbsent({ labs, holds = [] }: SubmissionResult): boolean {
-  const isUnknown = ({ status, needsReview, hash }: LabResult): boolean =>
-    status === 'not-graded' && needsReview === true && hash === undefined;
-  return (
-    holds.every(({ reason }) => reason !== 'no-tests') &&
-    labs.every((lab) => lab.reason === NOTHING || isUnknown(lab))
-  );
+export function isAbsent(row: SubmissionResult): boolean {
+  return row.isAbsent === true;
 }
 
 /** True if the row has a score for a submission or an override. */

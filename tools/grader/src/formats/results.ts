@@ -219,6 +219,7 @@ const score = z.strictObject({
     .array(holdSchema)
     .exactOptional()
     .describe('Why the grade is held. Present if it is `not-graded`.'),
+  isAbsent: z.literal(true).exactOptional().describe('Present if the student has no submission.'),
   handedInAt: z.string().exactOptional().describe('ISO 8601, UTC.'),
   replacedTimes: z
     .array(z.string())
@@ -263,6 +264,10 @@ const score = z.strictObject({
     .exactOptional()
     .describe('For each reason under which `accept` names these students: the `mark` of the accepted doubt.'),
   notes: z.array(z.string()).exactOptional().describe('Notes for the teacher.'),
+  routineNotes: z
+    .array(z.string())
+    .exactOptional()
+    .describe('Those of `notes` that only record where a file was found.'),
   points: z
     .number()
     .describe(

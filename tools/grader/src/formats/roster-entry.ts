@@ -1,3 +1,4 @@
+import type { ColumnPresence, ListedLateness, Presence } from './claims.ts';
 import type { Person, PlatformId } from './submission.ts';
 
 /** The id of the submission that a line describes. */
@@ -26,18 +27,13 @@ export interface RosterEntry extends Person {
   /** The platform's tag for the submission. Teammates have the same tag. */
   readonly submissionTag?: string;
   readonly listedId?: ListedId;
-  /** The titles of the gradebook's columns in which Blackboard shows work that needs grading. */
-  readonly ungraded?: readonly string[];
-  /** The gradebook's cells that say that the student is excused, or has only a draft. */
-  readonly marks?: readonly { readonly title: string; readonly text: string }[];
   /** The submission's status, exactly as the list has it. */
   readonly status?: string;
-  /** The platform doesn't consider the submission late. */
-  readonly isOnTime?: true;
-  /** Moodle's status says that the work is late. */
-  readonly isMarkedLate?: true;
-  /** How late the platform considers the submission, if it's late. */
-  readonly latenessMs?: number;
+  /** What the status claims, if anything. */
+  readonly presence?: Presence;
+  /** What the gradebook's cells claim. */
+  readonly columns?: readonly ColumnPresence[];
+  readonly lateness?: ListedLateness;
   /** A teacher entered a score for the student in Classroom 50. */
   readonly hasTypedScore?: true;
   /** The GitHub account, in lowercase. Repository names end with it. */

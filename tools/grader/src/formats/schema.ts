@@ -46,10 +46,19 @@ const late = z.strictObject({
     ),
 });
 
-const accept = z.partialRecord(
-  acceptableSchema,
-  z.union([z.literal('all'), z.array(z.union([z.string(), z.int()]))]),
-);
+/** `missing` has replaced these. They accept nothing, but settings that have them must still fit their results. */
+const REPLACED_REASONS = ['maybe-handed-in', 'partial-download'] as const;
+
+const accept = z
+  .partialRecord(
+    z.enum([...acceptableSchema.options, ...REPLACED_REASONS]),
+    z.union([z.literal('all'), z.array(z.union([z.string(), z.int()]))]),
+  )
+  // `all` would give 0 to a student who joins later, or whose work a later download lacks.
+  .refine(({ missing }) => missing !== 'all', {
+    path: ['missing'],
+    error: 'name the students who get 0; `lockstep grade` prints that line',
+  });
 
 const labConfig = z.strictObject({
   weight: amount
@@ -208,7 +217,8 @@ export const gradingSchema = z.strictObject({
   accept: accept
     .exactOptional()
     .describe(
-      'Settles held grades with the points that they would get. Each reason takes students, or `all`.',
+      'Settles held grades with the points that they would get. Each reason takes students, ' +
+        'or `all`. `missing` takes only students.',
     ),
   ignoreColumns: z
     .array(z.string())

@@ -59,4 +59,6 @@ export interface Submission {
   readonly holds?: readonly Hold[];
   /** Notes for the teacher. What could change the points belongs in `holds`. */
   readonly notes?: readonly string[];
+  /** Notes that only record where a file was found. */
+  readonly routineNotes?: readonly string[];
 }

@@ -3,7 +3,7 @@
  * varied, so we list the harmless ones, and take any other for a doubt.
  */
 import { hold, type Hold } from '../formats/holds.ts';
-import type { Results, SubmissionResult } from '../formats/results.ts';
+import type { SubmissionResult } from '../formats/results.ts';
 
 const HARMLESS = [
   /^\S+ was found in "|^Used "|^".*" was graded as "/,
@@ -18,34 +18,21 @@ const HARMLESS = [
   / gets [^a-z]*\d.* points\.$/,
 ];
 
-type OldRow = Pick<SubmissionResult, 'notes' | 'late' | 'exportName' | 'override'> & {
-  readonly labs: readonly Pick<SubmissionResult['labs'][number], 'status'>[];
-};
+type OldRow = Pick<SubmissionResult, 'notes' | 'late' | 'exportName' | 'override'>;
 
 /** Lists the doubts about an old row's points. Grading again decides them by today's rules. */
-export function doubtsOnOldRow(
-  row: OldRow,
-  labs: readonly Pick<Results['labs'][number], 'latePolicy'>[],
-): Hold[] {
+export function doubtsOnOldRow(row: OldRow): Hold[] {
   const noted = (row.notes ?? []).filter((note) => !HARMLESS.some((pattern) => pattern.test(note)));
   // An override of the total leaves only the doubts about overrides.
   const texts =
     row.override === undefined
-      ? [
-          ...noted,
-          ...unnoted(
-            row,
-            labs.some(({ latePolicy }) => latePolicy !== undefined),
-          ),
-        ]
+      ? [...noted, ...unnoted(row)]
       : noted.filter((note) => note.startsWith('The override '));
   return texts.map((text) => hold('needs-review', text));
 }
 
-/** Those releases didn't check these at all. */
-function unnoted({ labs, late, exportName = '' }: OldRow, hasDueDate: boolean): string[] {
-  if (hasDueDate && labs.every(({ status }) => status === 'missing'))
-    return ["An earlier version gave 0 without checking that the student's deadline had passed."];
+/** Those releases didn't check this at all. */
+function unnoted({ late, exportName = '' }: OldRow): string[] {
   if (late !== undefined && /^submission_\d+/.test(exportName))
     return ["An earlier version didn't check whether Gradescope has granted an extension."];
   return [];

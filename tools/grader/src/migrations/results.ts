@@ -1,6 +1,7 @@
 /* Upgrades `results.json`. All releases wrote `lockstep-results/2`, but old files have no catalogue. */
 import { roundPoints, sum } from '@lockstep/runs';
 import { upgradeBoundName, upgradeViolation } from '@lockstep/test-harness/trace';
+import { claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import {
   resultsSchema,
@@ -46,7 +47,7 @@ const STEPS: readonly ((results: OldResults) => OldResults)[] = [
 
 /** Parses the contents of a `results.json` of any release. Throws if they aren't valid results. */
 export function parseResults(data: unknown): Results {
-  const results = withHolds(data as OldResults);
+  const results = withAbsences(withTodaysReasons(withHolds(data as OldResults)));
   const isCurrent = results.labs.every(({ terms }) => terms?.catalogue !== undefined);
   return resultsSchema.parse(isCurrent ? results : STEPS.reduce((older, step) => step(older), results));
 }
@@ -183,10 +184,44 @@ function withHolds(results: OldResults): OldResults {
   return { ...results, submissions: results.submissions.map(upgrade) };
 }
 
+/** Up to 2.0.0, only its labs showed that a student had no submission. */
+function withAbsences(results: OldResults): OldResults {
+  const isEmpty = ({ status, reason, needsReview, hash }: OldLabResult): boolean =>
+    reason === 'Nothing was handed in.' ||
+    (status === 'not-graded' && needsReview === true && hash === undefined);
+  const submissions = results.submissions.map((row): OldScore => {
+    const isAbsent =
+      row.labs.every(isEmpty) && (row.holds ?? []).every(({ reason }) => reason !== 'no-tests');
+    return isAbsent ? { ...row, isAbsent } : row;
+  });
+  return { ...results, submissions };
+}
+
+/** 2.0.0 had three reasons for what is now `missing`. */
+function withTodaysReasons(results: OldResults): OldResults {
+  const upgradeHold = (old: Hold, { labs }: OldScore): Hold => {
+    const reason: string = old.reason;
+    const isGone = reason === 'outdated-download' && labs.every(({ hash }) => hash === undefined);
+    if (reason === 'partial-download') return { ...old, ...hold('missing', old.text), claims: [] };
+    if (reason !== 'maybe-handed-in' && !isGone) return old;
+    return {
+      ...old,
+      reason: 'missing',
+      claims: [claim('presence', isGone ? 'earlier' : 'list', 'submitted')],
+    };
+  };
+  const upgrade = (row: OldScore): OldScore => ({
+    ...row,
+    ...(row.holds && { holds: row.holds.map((old) => upgradeHold(old, row)) }),
+    ...(row.members && { members: row.members.map(upgrade) }),
+  });
+  return { ...results, submissions: results.submissions.map(upgrade) };
+}
+
 /** Up to 1.9.0, a doubtful grade counted as settled. Only a group's row has its members' notes. */
 function withDoubtsHeld(results: OldResults): OldResults {
   const upgrade = (row: OldScore, notes = row.notes ?? []): OldScore => {
-    const doubts = doubtsOnOldRow({ ...row, notes }, results.labs);
+    const doubts = doubtsOnOldRow({ ...row, notes });
     return {
       ...row,
       ...(doubts.length > 0 && { status: 'not-graded', holds: [...(row.holds ?? []), ...doubts] }),

@@ -1,8 +1,16 @@
 /* The teacher's list of held grades, which the terminal and the report both show. */
 import { count, shortPoints } from '@lockstep/runs';
-import { HOLD_REASONS, isAboutOwner, isAcceptable, type Hold, type HoldReason } from '../formats/holds.ts';
+import {
+  HOLD_REASONS,
+  isAboutOwner,
+  isAcceptable,
+  mayNeedOverride,
+  type Hold,
+  type HoldReason,
+} from '../formats/holds.ts';
 import { isSameRow } from '../formats/merge-rows.ts';
 import type { SubmissionResult } from '../formats/results.ts';
+import { isPlainlyMissing } from './missing-work.ts';
 
 /** Held grades that the same step settles. */
 export interface HeldGroup {
@@ -59,7 +67,7 @@ function groupOf(reason: HoldReason, advice: string, doubts: readonly RowDoubt[]
   const isShared = text !== undefined && others.length === 0;
   return {
     reason,
-    title: HOLD_REASONS[reason].title,
+    title: doubts.every(isPlainlyMissing) ? describeMissing(rows.length) : HOLD_REASONS[reason].title,
     advice,
     ...(isShared && { text }),
     grades: rows.map((row) => ({
@@ -67,6 +75,10 @@ function groupOf(reason: HoldReason, advice: string, doubts: readonly RowDoubt[]
       texts: isShared ? [] : textsIn(doubts.filter((one) => one.row === row)),
     })),
   };
+}
+
+function describeMissing(students: number): string {
+  return `${count(students, 'student')} ${students === 1 ? 'has' : 'have'} no work`;
 }
 
 /**
@@ -94,7 +106,10 @@ function acceptLine(
 }
 
 /** True if accepting the doubt would settle the grade, and would give no 0 to a student who may have earned more. */
-function mayBeRight({ reason, lab: id, row }: RowDoubt, submissions: readonly SubmissionResult[]): boolean {
+function mayBeRight(doubt: RowDoubt, submissions: readonly SubmissionResult[]): boolean {
+  const { reason, lab: id, row } = doubt;
+  // These two ask the teacher for exactly that decision.
+  if (isPlainlyMissing(doubt) || reason === 'broken-upload') return true;
   if (!isAcceptable(reason) || reason === 'not-due') return false;
   const hasTwoRows = submissions.some((other) => other.name !== row.name && isSameRow(other, row));
   if (reason === 'several-submissions' && hasTwoRows) return false;
@@ -132,6 +147,6 @@ export function howToSettle(groups: readonly HeldGroup[], assignment: string | u
   return [
     'No export has a held grade. Settle each reason, and grade again.',
     ...(groups.some(({ accept }) => accept !== undefined) ? [place] : []),
-    ...(groups.some(({ advice }) => /override the total/i.test(advice)) ? [TO_OVERRIDE] : []),
+    ...(groups.some(({ reason }) => mayNeedOverride(reason)) ? [TO_OVERRIDE] : []),
   ];
 }

@@ -3,6 +3,7 @@ import { shortPoints } from '@lockstep/runs';
 import type { Identity } from '../class/match.ts';
 import type { Override } from '../config/overrides.ts';
 import type { LabPlan } from '../config/plan.ts';
+import { claim } from '../formats/claims.ts';
 import { hold, isAboutOwner, type Hold } from '../formats/holds.ts';
 import type { LabResult } from '../formats/results.ts';
 import { memberNamed } from './members.ts';
@@ -22,7 +23,11 @@ export function outdatedOverrides(standings: readonly Standing[]): Hold[] {
       given.work === now.work
         ? `The override of ${target} gives ${points} points. The work earned ${before} then, and earns ${earned} now.`
         : `The override of ${target} gives ${points} points, but the work has changed since, and earns ${earned}.`;
-    return { ...hold('outdated-override', text), ...(target !== 'total' && { lab: target }) };
+    const claims = [
+      claim('points', 'teacher', `${target} ${points}`),
+      claim('points', 'download', now.earnedPercent),
+    ];
+    return { ...hold('outdated-override', text), claims, ...(target !== 'total' && { lab: target }) };
   });
 }
 
@@ -45,7 +50,8 @@ export function unscopedOverrides(identity: Identity, shared: readonly Override[
       one.target === target ? [memberNamed(identity, one.student)] : [],
     );
     if (named.includes(undefined) || identity.students.every((member) => named.includes(member))) return [];
-    return hold('override-scope', `The override of ${target} names ${student}, who is in a group.`);
+    const text = `The override of ${target} names ${student}, who is in a group.`;
+    return { ...hold('override-scope', text), claims: [claim('points', 'teacher', `${target} ${student}`)] };
   });
 }
 
@@ -58,14 +64,15 @@ export function misfitOverrides(
   return overrides.flatMap(({ target, points, isBonus }) => {
     const own = labs.find(({ lab }) => target.startsWith(`${lab}/`));
     if (own === undefined) return [];
+    const claims = [claim('points', 'teacher', `${target} ${points}`)];
     const test = own.tests.find(({ id }) => id === target);
     if (test === undefined && own.tests.length > 0) {
       const text = `The override of ${target} has no effect, because that test doesn't apply to this submission.`;
-      return { ...hold('unused-override', text), lab: own.lab };
+      return { ...hold('unused-override', text), lab: own.lab, claims };
     }
     const most = shortPoints(test?.possible ?? worthOf(plans, target));
     if (isBonus === true || shortPoints(points) <= most) return [];
     const text = `The override of ${target} gives ${shortPoints(points)} points, but the maximum is ${most}.`;
-    return { ...hold('excessive-override', text), lab: own.lab };
+    return { ...hold('excessive-override', text), lab: own.lab, claims };
   });
 }

@@ -13,14 +13,14 @@ import { applyCeiling } from './apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
 import { overridesOf } from './check-lists.ts';
 import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from '../time/late.ts';
-import type { LateMark } from './late-marks.ts';
 import { deductionsOf } from './deductions.ts';
 import { divideOverrides } from './members.ts';
 import { needOf, spendDays, type Need } from '../time/term-needs.ts';
 import { keysOfRow } from '../class/row-names.ts';
 import { inPoints, isSuperseded, worthOf } from './override-worth.ts';
 import { misfitOverrides, outdatedOverrides, unansweredBy, unscopedOverrides } from './override-doubts.ts';
-import { doubtOnEarlyDownload, doubtsOnDownload } from './download-doubts.ts';
+import { doubtOnDownload, doubtOnEarlyDownload, doubtsOnBrokenUpload } from './download-doubts.ts';
+import { doubtOnMissing } from './missing-work.ts';
 import { doubtsOnTime } from './time-doubts.ts';
 import { noteOnRemedy, supersededNote } from './remedies.ts';
 import { situationsOf, standingsOf, type Standing } from './situation.ts';
@@ -36,18 +36,24 @@ export interface HandedIn extends Pick<
   | 'classDue'
   | 'isMarkedLate'
   | 'notes'
+  | 'routineNotes'
   | 'exportName'
   | 'platform'
 > {
-  readonly lateMark?: LateMark | undefined;
+  /** True if the student has no submission. */
+  readonly isAbsent?: true;
+  /** True if the download marks anybody's work as late. */
+  readonly hasLateMarks?: boolean;
   /** Other submissions by the same students. */
   readonly others?: readonly string[];
   /** The time of a clone's last commit, in ms since 1970. */
   readonly committedMs?: number | undefined;
   /** The class's download is from this time or earlier, in ms since 1970. */
   readonly downloadedMs?: number | undefined;
-  /** When the grading of the class began, in ms since 1970. Absent if one submission is graded by itself. */
-  readonly classGradedMs?: number | undefined;
+  /** When the grading began, in ms since 1970. Every doubt is judged at this time. */
+  readonly nowMs: number;
+  /** False if one submission is graded by itself, as in an autograder, which the platform runs for each upload. */
+  readonly isClass: boolean;
   /** The students' row in the last grading. */
   readonly earlier?: SubmissionResult | undefined;
   /** The doubts that the teacher has settled under `accept`. */
@@ -98,7 +104,11 @@ export function settle(
     overrides.some(applies) || (group.late !== undefined && leftTo(student) !== least);
   if (!own.entries().some(isApart)) return group;
   const members = [...own].map(([student, overrides]) => {
-    const { notes: _, ...row } = settleWith([...overrides, ...besides(overrides, shared)], [student]);
+    const {
+      notes: _,
+      routineNotes: __,
+      ...row
+    } = settleWith([...overrides, ...besides(overrides, shared)], [student]);
     return { ...row, students: [student] };
   });
   return { ...group, notes: [...(group.notes ?? []), ...members.map(noteOnMember)], members };
@@ -153,8 +163,10 @@ class Settlement {
     const doubts = this.#doubts(scored, result, standings);
     const { open, settled, marks } = answerDoubts(doubts, this.#handin.accepted ?? [], scored, this.#earlier);
     const givenFor = situationsOf(standings, this.#earlier);
+    const { routineNotes = [] } = this.#handin;
     const notes = [
       ...new Set([
+        ...routineNotes,
         ...this.#notes(result),
         ...remarks,
         ...(scored.labs.some((lab) => lab.status === 'graded') ? this.#notesOnTime() : []),
@@ -167,6 +179,7 @@ class Settlement {
       ...(Object.keys(givenFor).length > 0 && { givenFor }),
       ...(Object.keys(marks).length > 0 && { accepted: marks }),
       ...(notes.length > 0 && { notes }),
+      ...(routineNotes.length > 0 && { routineNotes: [...new Set(routineNotes)] }),
       labs: scored.labs.map((lab) => this.#reviewed(lab, result, standings, settled)),
     };
   }
@@ -176,7 +189,7 @@ class Settlement {
     const { students } = this.#identity;
     const known = keysOfRow({ name, students: [...students] });
     const aliases = [...this.#identity.keys].filter((key) => !known.includes(key)).sort();
-    const { exportName } = this.#handin;
+    const { exportName, isAbsent } = this.#handin;
     const settled = given.map((lab) => this.#settleLab(lab));
     const used = this.#useTermDays(settled);
     const labs = settled.map((lab) => this.#withLateness(lab));
@@ -189,6 +202,7 @@ class Settlement {
       ...(students.length === 0 ? {} : { students: [...students] }),
       ...(aliases.length === 0 ? {} : { aliases }),
       status: 'graded',
+      ...(isAbsent && { isAbsent }),
       ...(this.#time === undefined ? {} : { handedInAt: new Date(this.#time).toISOString() }),
       ...(exportName === undefined ? {} : { exportName }),
       ...(late === undefined || late.days === 0 ? {} : { late: { ...late, ...used, before } }),
@@ -206,16 +220,20 @@ class Settlement {
   /** Lists the doubts that could change the row's points, apart from those that an override answers. */
   #doubts(row: SubmissionResult, result: SubmissionResult, standings: readonly Standing[]): Hold[] {
     const hasPoints = row.labs.some(({ points }) => points > 0);
+    const { isAbsent = false, isClass, nowMs } = this.#handin;
     const total = standings.find(({ target }) => target === 'total');
     const ofWork = [
-      ...[...this.#found(result), ...this.#doubtsOnWorkSoFar(row)].filter(
-        (doubt) => !isMoot(doubt, result) && !isOverridden(doubt, result, standings),
-      ),
+      ...[
+        ...this.#found(result),
+        ...this.#doubtsOnWorkSoFar(row),
+        ...(isClass && !isAbsent ? doubtsOnBrokenUpload(row, this.#earlier) : []),
+      ].filter((doubt) => !isMoot(doubt, result) && !isOverridden(doubt, result, standings)),
       ...doubtOnOthers(this.#handin.others),
       ...(hasPoints ? doubtOnDraft(this.#identity.entries) : []),
-      ...doubtsOnDownload(row, this.#earlier, this.#identity.entries),
+      ...(isClass || isAbsent ? doubtOnMissing(row, this.#earlier) : []),
+      ...doubtOnDownload(row, this.#earlier, this.#identity.entries),
       ...this.#policies.flatMap((policy) =>
-        doubtOnEarlyDownload(row, this.#handin.downloadedMs, this.#ownPolicy(policy), Date.now()),
+        doubtOnEarlyDownload(row, this.#handin.downloadedMs, this.#ownPolicy(policy), nowMs),
       ),
       ...this.#doubtsOnTime(row),
       ...this.#doubtOnTermDays(),
@@ -233,17 +251,14 @@ class Settlement {
     return [...holds, ...(this.#identity.holds ?? []), ...(this.#handin.holds ?? [])];
   }
 
-  /**
-   * Until the deadline, a student who lacks points can still earn them. An autograder is exempt, because the platform
-   * runs it again for each upload.
-   */
+  /** Until the deadline, a student who lacks points can still earn them. */
   #doubtsOnWorkSoFar({ labs }: SubmissionResult): Hold[] {
-    const { classGradedMs } = this.#handin;
-    if (classGradedMs === undefined) return [];
+    const { isClass, nowMs } = this.#handin;
+    if (!isClass) return [];
     return labs.flatMap((lab) => {
       const policy = this.#policyOf(lab) ?? this.#grading.late;
       if (policy === undefined || !hasScore(lab) || lab.points >= lab.possible) return [];
-      const doubt = doubtUntil(this.#ownPolicy(policy).dueMs, policy, classGradedMs);
+      const doubt = doubtUntil(this.#ownPolicy(policy).dueMs, policy, nowMs);
       return doubt === undefined ? [] : { ...doubt, lab: lab.lab };
     });
   }
@@ -268,10 +283,16 @@ class Settlement {
     const ownIn = (zone: string): LatePolicy[] => earning.map((one) => this.#ownPolicy({ ...one, zone }));
     const { entries } = this.#identity;
     const lastDueMs = this.#ownPolicy(last).dueMs;
-    return doubtsOnTime(
-      { ...this.#handin, timeMs: this.#time, entries, own, ownIn, policies, lastDueMs },
-      Date.now(),
-    );
+    return doubtsOnTime({
+      ...this.#handin,
+      timeMs: this.#time,
+      entries,
+      own,
+      ownIn,
+      policies,
+      last,
+      lastDueMs,
+    });
   }
 
   #doubtOnTermDays(): Hold[] {

@@ -1,6 +1,6 @@
 /* Decides which doubts about a student's work can change their points. */
 import { show } from '@lockstep/test-harness/load';
-import { hold, isAboutOwner, isAcceptable, type Hold } from '../formats/holds.ts';
+import { aboutUploads, hold, isAboutOwner, isAcceptable, type Hold } from '../formats/holds.ts';
 import type { LabResult, SubmissionResult } from '../formats/results.ts';
 import { isUnchanged, type Standing } from './situation.ts';
 
@@ -31,5 +31,6 @@ export function isMoot({ reason, lab: id }: Hold, { labs }: SubmissionResult): b
 export function doubtOnOthers(others: readonly string[] = []): Hold[] {
   if (others.length === 0) return [];
   const names = others.map(show).join(', ');
-  return [hold('several-submissions', `The roster matches this student to other submissions too: ${names}.`)];
+  const text = `The roster matches this student to other submissions too: ${names}.`;
+  return [aboutUploads(hold('several-submissions', text), others)];
 }

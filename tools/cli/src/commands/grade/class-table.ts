@@ -7,7 +7,7 @@ import {
   fullName,
   fullNameIn,
   hasScore,
-  isRoutineNote,
+  otherNotes,
   type Adjustment,
   type FolderGrade,
   type LabResult,
@@ -131,11 +131,12 @@ function showNotes(io: Io, submissions: readonly SubmissionResult[]): void {
   if (names.size > 0) io.out('');
   const show = (note: string): void =>
     io.out(visibleText(`${shortList(io, names.get(note) ?? [], SHOWN.names)}: ${said(io, note)}`));
-  const routine = [...names.keys()].filter(isRoutineNote);
+  const others = new Set(submissions.flatMap(otherNotes));
+  const routine = [...names.keys()].filter((note) => !others.has(note));
   routine.slice(0, SHOWN.notes).forEach(show);
   if (routine.length > SHOWN.notes)
     io.out(said(io, `${count(routine.length - SHOWN.notes, 'further note')} in the report`));
-  for (const note of names.keys()) if (!isRoutineNote(note)) show(note);
+  for (const note of others) show(note);
 }
 
 /** How many groups to print, and how many of those who weren't compared. The report has the rest. */

@@ -14,12 +14,7 @@ import { said, type Io } from '../../terminal/io.ts';
 const SHOWN = 8;
 
 /** For these reasons, the teacher looks up each student, and so needs all their names. */
-const ONE_BY_ONE: readonly HeldGroup['reason'][] = [
-  'marked-late',
-  'disputed-lateness',
-  'maybe-handed-in',
-  'draft',
-];
+const ONE_BY_ONE: readonly HeldGroup['reason'][] = ['marked-late', 'disputed-lateness', 'missing', 'draft'];
 
 /** Prints the held grades, grouped by reason, each with the step that settles it. */
 export function showHeld(
