@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { readClassLists } from '../src/config/class-lists.ts';
 import { exportResults, gradingSchema } from '../src/index.ts';
+import { parseResults } from '../src/migrations/results.ts';
 import { groupHeld, howToSettle } from '../src/points/held.ts';
 import {
   config,
@@ -90,6 +91,18 @@ test('a 0 by name for work that has vanished stays settled', async () => {
   await grade();
   set({ accept: { missing: ['bo'] } });
   expect([ofBo(await grade()), ofBo(await grade())]).toEqual([0, 0]);
+});
+
+test.each([
+  ['partial-download', 'missing: [bo]'],
+  ['maybe-handed-in', undefined],
+  ['outdated-download', undefined],
+])('a stored hold for %s opens as missing work, with the line %s', async (reason, accept) => {
+  const { results } = await grade();
+  const holds = [{ reason, text: 'Old words.', advice: 'Old advice.' }];
+  const submissions = results.submissions.map((row) => (row.name === 'bo' ? { ...row, holds } : row));
+  const [group] = groupHeld(parseResults({ ...results, submissions }).submissions);
+  expect([group?.reason, group?.accept]).toEqual(['missing', accept]);
 });
 
 test('no `all` gives a 0 for missing work', async () => {

@@ -39,7 +39,7 @@ export const HOLD_REASONS = {
     title: 'Work is missing',
     advice:
       'Download the submissions again if a section is missing, or once an extension has ended. ' +
-      'For other points than 0, override the total.',
+      'To give points without work, override the total.',
     mayOverride: true,
   },
   'broken-upload': {
