@@ -64,11 +64,11 @@ function ofMarks(timing: Timing): SourcedTime[] {
   if (isMarkedLate === true) {
     const fromMs = Math.min(...policies.map(({ dueMs }) => dueMs)) + 1;
     const ranges = [{ fromMs: Math.min(fromMs, nowMs), toMs: Math.max(nowMs, timeMs ?? 0) }];
-    return [{ kind: 'late mark', claim: claim('lateness', 'download', true), ranges }];
+    return [{ kind: 'late mark', claim: claim('lateness', 'download', 'late'), ranges }];
   }
   if (platform !== 'Canvas' || (timeMs !== undefined && hasLateMarks !== true)) return [];
   return [
-    { kind: 'no mark', claim: claim('lateness', 'download', false), ranges: [until(timing.lastDueMs)] },
+    { kind: 'no mark', claim: claim('lateness', 'download', 'punctual'), ranges: [until(timing.lastDueMs)] },
   ];
 }
 
