@@ -132,7 +132,7 @@ describe('a regrade', () => {
     write('groups.csv', 'id,group\nann,red\nbob,red\n');
     edit('grading.yaml', 'roster.csv', 'roster.csv, groups: groups.csv');
     const out = await succeeds(GRADE);
-    expect(out).toMatch(/^Bob \(bob\) +0 → 10 +raft is now graded \(before: missing\)$/m);
+    expect(out).toMatch(/^Bob \(bob\) +held → 10 +raft is now graded \(before: missing\)$/m);
     expect(out).not.toContain('no longer in the class');
   });
 });

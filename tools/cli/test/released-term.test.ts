@@ -27,7 +27,7 @@ const GRADES = {
   eve: { points: 10, accepted: { draft: 'e1fdde' }, holds: [{ reason: 'draft', mark: '026408' }] },
   fay: { points: 10, accepted: { draft: '026408' } },
   gus: { points: 0, holds: [{ reason: 'excused' }] },
-  hal: { points: 0, holds: [{ reason: 'maybe-handed-in' }] },
+  hal: { points: 0, holds: [{ reason: 'missing' }] },
   ivy: { points: 7, holds: [{ reason: 'outdated-override' }] },
 };
 
@@ -60,7 +60,8 @@ async function succeed(cwd: string, command: string): Promise<{ out: string; err
 describe('a term of 2.0.0', () => {
   test.each(['warmup', 'election'])('has its whole results for %s', async (assignment) => {
     const cwd = await unpack();
-    const stored = readFileSync(join(cwd, 'results', assignment, 'results.json'), 'utf8');
+    const text = readFileSync(join(cwd, 'results', assignment, 'results.json'), 'utf8');
+    const stored = text.replace('"maybe-handed-in"', '"missing"');
     expect(resultsIn(cwd, assignment)).toMatchObject(JSON.parse(stored) as Results);
   });
 
@@ -90,13 +91,18 @@ describe('a term of 2.0.0', () => {
     expect(gradesIn(cwd)).toEqual(GRADES);
     const { out, err } = await lockstep(command, { cwd });
     expect(out).toMatch(/^4 grades are held/);
-    expect(gradesIn(cwd), out + err).toEqual(GRADES);
+    // The acceptances that were in force now have the marks of their claims.
+    const mark = expect.stringMatching(/^[0-9a-f]{8}$/);
+    const renewed = { points: 10, accepted: { draft: mark } };
+    const holds = [{ reason: 'draft', mark }];
+    const regraded = { ...GRADES, dee: renewed, fay: renewed, eve: { ...GRADES.eve, holds } };
+    expect(gradesIn(cwd), out + err).toEqual(regraded);
 
     // A name accepts only the work that the teacher saw, but `all` also covers later work.
     for (const id of ['cy', 'dee'])
       appendFileSync(join(cwd, 'warmup', id, 'raft.ts'), '// Second version.\n');
     await lockstep(command, { cwd });
-    expect(gradesIn(cwd)).toEqual({ ...GRADES, dee: GRADES.eve });
+    expect(gradesIn(cwd)).toEqual({ ...regraded, dee: { ...renewed, holds } });
   });
 
   test('stops if the settings differ from its lock file', async () => {

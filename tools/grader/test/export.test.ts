@@ -32,7 +32,8 @@ async function grade(made: PlatformClass): Promise<GradedClass> {
     id === 'toy/A/one' || /[02468]$/.test(name) ? 'pass' : 'fail',
   );
   const { submissions } = await findSubmissions(engine, [made.submissions], [LAB], [LAB]);
-  const grading = await makeToyGrading([LAB], { roster: made.roster, seeds: 1 });
+  const missing = made.students.filter(({ status }) => status === 'missing').map(({ id }) => id);
+  const grading = await makeToyGrading([LAB], { roster: made.roster, seeds: 1, accept: { missing } });
   return { ...made, results: (await gradeClass(engine, [LAB], submissions, grading, { jobs: 1 })).results };
 }
 

@@ -116,7 +116,7 @@ describe('a student who needs review', () => {
   beforeEach(async () => {
     for (const file of ['1/toy.ts', '2/toy.rar']) toy.write(`class/${file}`);
     toy.write('roster.csv', 'id\n1\n2\n3\n');
-    ({ results } = await toy.grade({ config: { roster: { file: 'roster.csv' } } }));
+    ({ results } = await toy.grade({ config: { roster: { file: 'roster.csv' }, accept: { missing: [3] } } }));
   });
 
   test('gets no score in a gradebook, and the teacher learns why', () => {

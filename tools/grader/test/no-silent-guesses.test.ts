@@ -20,7 +20,6 @@ import {
   type ToyGrade,
 } from './helpers.ts';
 
-// Many months after the due date, missing work would be held.
 beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-12-01T12:00:00Z') }));
 afterAll(() => void vi.useRealTimers());
 
@@ -41,7 +40,12 @@ function grade(
   for (const [i, file] of files.entries()) toy.write(`class/${file}`, `export const n = ${i};`);
   const file = lists.map((text, i) => toy.write(i === 0 ? 'roster.csv' : 'more.csv', text));
   return toy.grade({
-    config: { late, accept: { 'no-time': 'all' }, ...config, roster: { ...config.roster, file } },
+    config: {
+      late,
+      accept: { 'no-time': 'all', missing: ['b-12', 'cy'] },
+      ...config,
+      roster: { ...config.roster, file },
+    },
   });
 }
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { findSubmissions, gradeClass, resultsSchema, type SubmissionResult } from '../src/index.ts';
 import { makeLab, makeTest, makeToyGrading, ScriptedEngine } from './helpers.ts';
 import {
@@ -12,10 +12,6 @@ import {
   moodleTeams,
   type PlatformClass,
 } from './platform-classes.ts';
-
-// Many months after the due date, missing work would be held.
-beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-12-01T12:00:00Z') }));
-afterAll(() => void vi.useRealTimers());
 
 const LAB = makeLab([makeTest('toy/A/one', 10)]);
 const root = mkdtempSync(join(tmpdir(), 'lockstep-platforms-'));

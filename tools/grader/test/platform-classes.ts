@@ -218,7 +218,9 @@ function moodleWorksheet(folder: Folder, team: ((student: Student) => string[]) 
       const isLate = Math.floor(i / 4) === 3;
       const time = isLate ? 'Saturday, 3 October 2026, 9:15 AM' : 'Thursday, 1 October 2026, 8:30 PM';
       const absent = team === undefined ? i > 35 : Math.floor(i / 4) === 8;
-      const status = absent ? 'No submission' : 'Submitted for grading';
+      const status = absent
+        ? 'No submission'
+        : `Submitted for grading${isLate ? ' - 1 day 9 hours late' : ''}`;
       const person = [`Participant ${100 + i}`, `${first} ${last}`, `s${i}@uni.edu`, status];
       return [...person, ...(team?.(student) ?? []), '', '10.00', 'Yes', absent ? '-' : time, '-', ''];
     }),

@@ -207,7 +207,7 @@ describe('overrides and the roster', () => {
     toy.write('roster.csv', 'id,Handed in\nann,2026-10-01 20:00\nbob,-\ncyd,-\ndan,2026-10-01 20:00\n');
     toy.write('overrides.csv', 'student,test,points,reason\n');
     const graded = await grade(lists);
-    expect(['cyd', 'dan'].map((name) => rowOf(graded, name).status)).toEqual(['graded', 'not-graded']);
+    expect(['cyd', 'dan'].map((name) => rowOf(graded, name).holds?.[0]?.claims?.length)).toEqual([0, 1]);
   });
 
   test('apply the late penalty after free days and overrides', async () => {

@@ -113,7 +113,7 @@ test("another assignment's list of repositories stops a class of clones", async 
 });
 
 describe("Blackboard's gradebook", () => {
-  const config = { roster: { file: 'roster.csv' } };
+  const config = { roster: { file: 'roster.csv' }, accept: { missing: ['bo', 'cy'] } };
   beforeEach(() => {
     toy.write('class/Lab 1_ann_attempt_2020-10-01-10-00-00_toy.ts');
     const header = 'Username,Lab 1 Report [Total Pts: 5 Score] |1,Lab 1 [Total Pts: 15 Score] |2';
@@ -121,7 +121,7 @@ describe("Blackboard's gradebook", () => {
   });
 
   test("holds missing work that needs grading in this assignment's column, until it's downloaded", async () => {
-    expect(await grades(config)).toEqual([15, ['maybe-handed-in'], 0]);
+    expect(await grades(config)).toEqual([15, ['missing'], 0]);
     toy.write('class/Lab 1_bo_attempt_2020-10-01-10-00-00_toy.ts');
     expect(await grades(config)).toEqual([15, 15, 0]);
   });

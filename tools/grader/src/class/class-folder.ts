@@ -125,7 +125,7 @@ export class ClassFolder {
     const students = known?.students ?? (person === undefined ? personOf(first) : [person]);
     const name = students.map(({ id }) => id).join('+') || pile.name;
     const files = ownNames(pile.files, this.#entries);
-    const { notes, holds: ofFiles } = remarksOn(pile, files);
+    const { notes, routineNotes, holds: ofFiles } = remarksOn(pile, files);
     const holds = [
       ...ofFiles,
       ...(first?.platform === 'Gradescope' && known === undefined ? [UNLISTED] : []),
@@ -140,6 +140,7 @@ export class ClassFolder {
       ...(known?.handedInAt === undefined ? {} : { handedInAt: known.handedInAt }),
       ...(pile.exports.some(({ isLate }) => isLate === true) ? { isMarkedLate: true as const } : {}),
       ...(notes.length === 0 ? {} : { notes }),
+      ...(routineNotes.length === 0 ? {} : { routineNotes }),
       ...(holds.length === 0 ? {} : { holds }),
       ...(this.#strays.length === 0 ? {} : { strays: this.#strays }),
       ...(previous && { previous }),
@@ -222,19 +223,23 @@ function whyUnreadable(typed: readonly string[], others: readonly string[]): str
 }
 
 /** Notes which files were ignored or renamed. */
-function remarksOn(pile: Pile, files: ReadonlyMap<string, readonly string[]>): Remarks {
+function remarksOn(
+  pile: Pile,
+  files: ReadonlyMap<string, readonly string[]>,
+): Remarks & { routineNotes: string[] } {
+  const routineNotes: string[] = [];
   const notes = [...(pile.attempt?.notes ?? [])];
   for (const [name, paths] of files) {
     const [path = ''] = paths;
     const before = pile.files.entries().find(([, all]) => all.includes(path))?.[0] ?? name;
-    if (before !== name && paths.length === 1) notes.push(ROUTINE_NOTES.renamed(name, before));
+    if (before !== name && paths.length === 1) routineNotes.push(ROUTINE_NOTES.renamed(name, before));
   }
   const hasFiles = pile.folders.length + pile.archives.length + pile.files.size > 0;
   const typed = pile.typed.filter((path) => hasText(path));
   if (hasFiles && typed.length > 0) notes.push(`Typed text was ignored: ${list(typed)}.`);
   const unreadable = hasFiles ? pile.others.filter((path) => UNREADABLE_WORK.test(path)) : [];
   const ignored = remarksOnIgnored(unreadable.map((path) => basename(path)));
-  return { notes: [...notes, ...ignored.notes], holds: ignored.holds };
+  return { notes: [...notes, ...ignored.notes], routineNotes, holds: ignored.holds };
 }
 
 /** A larger page counts as text, without being read. */

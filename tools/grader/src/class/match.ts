@@ -1,7 +1,7 @@
 import { squeeze, UNREADABLE_WORK, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import { findInRoster, withList, type Roster, type RosterEntry } from '../config/roster.ts';
-import { hold, type Hold } from '../formats/holds.ts';
+import { aboutUploads, hold, type Hold } from '../formats/holds.ts';
 import { plainKey } from '../formats/tables.ts';
 import { matchClones } from './clones.ts';
 import { Groups } from './groups.ts';
@@ -158,10 +158,11 @@ function startsWith(file: string, name: string): boolean {
 
 function unreadable(files: readonly string[]): Hold {
   const names = files.map((file) => show(file)).join(', ');
-  return hold(
+  const doubt = hold(
     'unreadable',
     `Only TypeScript files, Go files and zip or tar archives can be graded. This student handed in ${names}.`,
   );
+  return aboutUploads(doubt, files);
 }
 
 /** An unreadable file from an unknown student gets its own row, so the teacher sees it. */
@@ -208,7 +209,11 @@ function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster
   );
   // Namesakes are offered each other's work too, so that the teacher can tell them apart in one step.
   const texts = own.slice(0, MOST_CLUES).map((clue) => adviceOn(clue, entry));
-  if (texts.length > 0) return hold('unclear-owner', texts.join(' '));
+  if (texts.length > 0)
+    return aboutUploads(
+      hold('unclear-owner', texts.join(' ')),
+      own.map(({ submission }) => submission.name),
+    );
   const mates = entry.group === undefined ? [] : missing.filter(({ group }) => group === entry.group);
   return [entry, ...mates].map(evidenceInList).find((evidence) => evidence !== undefined);
 }
@@ -296,7 +301,7 @@ function withOwnerless(absent: readonly Absent[], all: readonly Ownerless[]): re
       `No student was found for ${some}, so this student may have handed in after all. Look at ${show(first.name)}. ` +
         `${first.adviceFor(entry)} If it's nobody's, move it out of the class's folder.`,
     );
-    return { evidence, ...one };
+    return { evidence: aboutUploads(evidence, [first.name]), ...one };
   });
 }
 

@@ -5,6 +5,8 @@ import type { Results, SubmissionResult } from '../formats/results.ts';
 import { groupHeld } from '../points/held.ts';
 import type { PageSpeech } from '../report/language.ts';
 
+const TO_GIVE_ZERO = 'To give them 0, add this line under `accept` in grading.yaml, and grade again:';
+
 /** True if the row's grade is held, or that of any of its members. */
 export function isHeld(row: SubmissionResult): boolean {
   return [row, ...(row.members ?? [])].some(({ status }) => status === 'not-graded');
@@ -26,10 +28,13 @@ export function whyNoScore(row: SubmissionResult, speech: PageSpeech | undefined
 
 /** Names the students whose grades are held, with one line for each reason. */
 export function notesOnHeld({ submissions }: Results, speech: PageSpeech | undefined): string[] {
-  return groupHeld(submissions).map(({ title, text, advice, grades }) => {
+  return groupHeld(submissions).map(({ reason: id, title, text, advice, grades, accept }) => {
     const students = grades.map(({ row }) => fullName(row)).join(', ');
-    const reason = text ?? `${speech?.say(title) ?? title}.`;
-    return joinSaid([`Held, and left out: ${students}.`, reason, advice], speech);
+    // The title of missing work has the number of students, and its line is the step.
+    const line = id === 'missing' ? accept : undefined;
+    const reason = (line === undefined ? text : undefined) ?? `${speech?.say(title) ?? title}.`;
+    const step = line === undefined ? [] : [TO_GIVE_ZERO, line];
+    return joinSaid([`Held, and left out: ${students}.`, reason, advice, ...step], speech);
   });
 }
 

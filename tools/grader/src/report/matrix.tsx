@@ -2,7 +2,7 @@ import { describeFailure, visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { keysOfRow } from '../class/row-names.ts';
-import { isRoutineNote } from '../class/routine-notes.ts';
+import { otherNotes } from '../class/routine-notes.ts';
 import { adjustmentsOf, adjustmentsOfLab, formatArithmetic } from '../points/arithmetic.ts';
 import { isSearch, SEARCH_PART } from '../config/search-plan.ts';
 import { hasScore } from '../points/settle.ts';
@@ -170,7 +170,7 @@ function TestCells({ result, lab }: Pick<HeadProps, 'result'> & Pick<RowProps, '
 }
 
 /** Names whatever makes the points differ from the sum of the tests, and points to notes that need a decision. */
-function tagsOf({ labs, notes = [], ...total }: SubmissionResult, result: LabResult | undefined): string[] {
+function tagsOf({ labs, ...total }: SubmissionResult, result: LabResult | undefined): string[] {
   // With several labs, these two change only the total, which has its own table.
   const { late, override }: Partial<SubmissionResult> = labs.length === 1 ? total : {};
   const overrides = [override, result?.override, ...(result?.tests ?? []).map((test) => test.override)];
@@ -182,7 +182,7 @@ function tagsOf({ labs, notes = [], ...total }: SubmissionResult, result: LabRes
     ...(result?.ceiling === undefined ? [] : [`capped at ${result.ceiling.percent} %`]),
     ...(late === undefined ? [] : [lateLabel(late)]),
     ...(overrides.some((one) => one !== undefined) ? ['override'] : []),
-    ...(notes.every(isRoutineNote) && result?.warnings === undefined ? [] : ['see note']),
+    ...(otherNotes(total).length === 0 && result?.warnings === undefined ? [] : ['see note']),
   ];
 }
 
