@@ -99,7 +99,7 @@ const FLOORS = {
     'report',
     'changes|points|runs|similarity',
     'class|stored-runs',
-    'config',
+    'config|git',
     'time',
     'formats',
   ],
