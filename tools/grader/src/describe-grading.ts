@@ -13,6 +13,7 @@ export function describeGrading(grading: Grading): Omit<Results, 'submissions'> 
     lockstepVersion: lockstepVersion(),
     nodeMajor: nodeMajor(),
     ...(grading.assignment !== undefined && { assignment: grading.assignment }),
+    ...(grading.commit !== undefined && { commit: grading.commit }),
     credit: grading.credit,
     seeds: grading.seeds,
     hasSecretSeeds: grading.hasSecret,

@@ -6,7 +6,7 @@ import type { Submission } from './class/submissions.ts';
 import type { Grading } from './config/grading.ts';
 import { BadGrading } from './formats/bad-grading.ts';
 import { describeGrading } from './describe-grading.ts';
-import { uploadsIn, withUploads } from './export/graded-uploads.ts';
+import { lastDueMs, uploadsIn, withUploads } from './export/graded-uploads.ts';
 import { gradeClass, type Graded, type GradeOptions, type GradeProgress } from './grade-class.ts';
 import { lockFolder, type FolderLock } from './output/folder-lock.ts';
 import { closeResults } from './output/private-folder.ts';
@@ -121,7 +121,8 @@ async function update(
     onMade: () => progress?.made?.(),
   });
   await checkHiddenTests(stored, labs, grading, signal);
-  const uploads = await uploadsIn(engine, options.paths ?? [], labsOf(grading));
+  const dueMs = lastDueMs(describeGrading(grading));
+  const uploads = await uploadsIn(engine, options.paths ?? [], labsOf(grading), dueMs);
   const replacement = await regrade.replacement(engine);
   const handedIn = replacement?.graded ?? regrade.submissions;
   const graded = await gradeClass(stored, labs, handedIn, grading, {

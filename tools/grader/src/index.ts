@@ -71,6 +71,7 @@ export type { LabResult, Results, SubmissionResult, TestResult } from './formats
 export { withStoredRuns } from './stored-runs/stored-runs.ts';
 export { ownCode } from './similarity/own-code.ts';
 export type { Baseline, KnownCode, Similarity } from './similarity/similarity.ts';
+export { withChosenCommits } from './class/chosen-commits.ts';
 export { withCountingAttempts } from './points/counting-attempt.ts';
 export { importsOf } from './class/renamed-files.ts';
 export { portableSettings } from './config/portable-settings.ts';

@@ -21,6 +21,7 @@ import { completeCatalogue } from './config/catalogue.ts';
 import { chooseCatalogue, gradedCatalogue } from './config/choose-catalogue.ts';
 import type { Catalogue } from './formats/terms.ts';
 import { suiteFiles } from './config/suite-files.ts';
+import { commitRuleOf } from './config/commit-rule.ts';
 import { readClass } from './config/read-class.ts';
 import { doubtsOnPlans, notesOnPlans } from './config/plan-notes.ts';
 import { isSameAssignment } from './points/same-assignment.ts';
@@ -131,6 +132,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     overrides: asNamed(overrides, roster, overrideTargets(plans)),
     accept,
     leavers,
+    commit: commitRuleOf(config, labs),
     ...(late === undefined ? {} : { late }),
   });
 }

@@ -53,7 +53,7 @@ export class ClassSettler {
       ...handedIn,
       notes: [...(submission.notes ?? []), ...noticed.notes],
       routineNotes: [...(submission.routineNotes ?? []), ...noticed.routineNotes],
-      committedMs: anyPolicy(this.#grading) && new Repository(submission.handin.path).head?.atMs,
+      committedMs: anyPolicy(this.#grading) && lastCommitMs(submission),
       others: othersOf(identity, this.#everybody.identities),
     });
   }
@@ -90,6 +90,11 @@ export class ClassSettler {
     if (named !== undefined && isTheirs(named)) return named;
     return this.#earlier.find(isTheirs) ?? named;
   }
+}
+
+/** If the settings chose a commit, later ones are for other assignments. */
+function lastCommitMs({ commit, handin }: Submission): number | undefined {
+  return commit === undefined ? new Repository(handin.path).head?.atMs : undefined;
 }
 
 /** A correction is as late as the upload that it corrects, whose name shows the platform and its mark. */

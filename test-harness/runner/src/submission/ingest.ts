@@ -220,6 +220,8 @@ export interface Handin {
   readonly name: string;
   /** The absolute path of a folder or an archive. For individual files, the folder that contains them. */
   readonly path: string;
+  /** An archive to read in place of that folder, such as one commit of it. */
+  readonly archive?: string;
   /** Individual files: absolute paths, keyed by the names they were handed in under. */
   readonly files?: ReadonlyMap<string, string>;
   /** The folder or archive of an earlier attempt in another language, which the individual files correct. */
@@ -236,7 +238,7 @@ export async function readSubmission(handin: Handin, options: IngestOptions = {}
   try {
     const read = async (how: IngestOptions): Promise<Sources> =>
       handin.files === undefined
-        ? await ingest(handin.path, how)
+        ? await ingest(handin.archive ?? handin.path, how)
         : ingestFiles(handin.name, handin.path, handin.files, how.wanted, how.wantsOther);
     const inGo = { ...options, wanted: GO_SOURCE };
     const first = await read(options).catch(async (error: unknown) => {

@@ -183,6 +183,7 @@ function gradedBy(header: Header, id: string): Parameters<typeof compareTerms>[0
   if (lab === undefined) return {};
   const hidden = lab.tests.filter((test) => test.hidden === true);
   const { testSeeds, goPoints = {} } = lab.terms;
+  const { commit = 'HEAD' } = header;
   return {
     ...lab.terms,
     hiddenTests: Object.fromEntries(hidden.map((test) => [test.id, test.awarded ? 'awarded' : test.points])),
@@ -191,6 +192,7 @@ function gradedBy(header: Header, id: string): Parameters<typeof compareTerms>[0
     goSeeds: testSeeds && Object.fromEntries(Object.entries(testSeeds).filter(([test]) => test in goPoints)),
     unfairSeeds: lab.replacesUnfairSeeds ? 'replaced' : 'kept',
     deductedBy: deductorInText(lab.latePolicy),
+    commit: typeof commit === 'object' ? `{ tag: ${commit.tag} }` : commit,
   };
 }
 

@@ -10,6 +10,7 @@ import {
   readResults,
   ResultsFolder,
   suiteFiles,
+  withChosenCommits,
   withCountingAttempts,
   type Baseline,
   type ClassList,
@@ -116,6 +117,7 @@ export async function prepareGrading(
     withSuites: loadSuites,
   });
   const isSeen = isSeenByStudent(list, graded.labs);
+  const chosen = withChosenCommits(list.submissions, grading, earlier);
   const checked = await checkClass({
     paths,
     options,
@@ -123,17 +125,17 @@ export async function prepareGrading(
     read,
     published,
     labs,
-    list,
+    list: { ...list, submissions: chosen.submissions },
     choices,
     grading,
     isSeen,
   });
-  const notes = [...checked, ...grading.notes, ...ofTerm];
+  const notes = [...checked, ...chosen.notes, ...grading.notes, ...ofTerm];
   const baselines = new Map<string, Baseline>();
   for (const lab of isSeen ? [] : graded.labs) baselines.set(lab.id, await baselineOf(lab, labs, read));
   if (options.dryRun !== true) secret.keep();
   const settings = placesOf(options, suites, folder.path, published !== undefined);
-  const submissions = withCountingAttempts(graded.submissions, grading);
+  const submissions = withCountingAttempts(chosen.submissions, grading);
   return { read, list: { ...graded, submissions }, grading: { ...grading, notes, settings }, baselines };
 }
 

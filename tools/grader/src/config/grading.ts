@@ -2,7 +2,7 @@ import type { Credit } from '@lockstep/runs';
 import type { Limits } from '@lockstep/test-harness/runner';
 import type { HoldReason } from '../formats/holds.ts';
 import type { Times } from '../formats/results.ts';
-import type { GradingConfig } from '../formats/schema.ts';
+import type { GradingConfig, LabConfig } from '../formats/schema.ts';
 import type { Terms } from '../formats/terms.ts';
 import type { LatePolicy } from '../time/late.ts';
 import type { Override } from './overrides.ts';
@@ -50,6 +50,8 @@ export interface Grading {
   readonly doubts: readonly string[];
   readonly overrides: readonly Override[];
   readonly accept?: readonly Acceptance[];
+  /** Which commit of each clone is graded. */
+  readonly commit?: LabConfig['commit'];
   readonly late?: LatePolicy;
   readonly termDays?: TermDays | undefined;
 }

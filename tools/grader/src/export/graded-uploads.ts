@@ -6,8 +6,10 @@ import { relative, resolve, sep } from 'node:path';
 import { digestOfFiles } from '../class/file-digests.ts';
 import { placeOf } from '../class/replacements.ts';
 import { findSubmissions, NothingToGrade } from '../class/submissions.ts';
-import type { Times } from '../formats/results.ts';
+import type { Results, Times } from '../formats/results.ts';
+import { Repository } from '../git/repository.ts';
 import type { ResultsFolder } from '../output/results-folder.ts';
+import { dueInText } from '../time/late.ts';
 
 type Reader = Pick<Engine, 'readSubmission'>;
 
@@ -18,6 +20,10 @@ export interface Upload {
   /** The class's folder, unless the submission was named alone. */
   readonly folder: string | undefined;
   readonly digest: string;
+  /** For a clone, the last commit before the due date. */
+  readonly punctualCommit: string | undefined;
+  /** True for a clone that has later commits too. */
+  readonly hasMovedOn: boolean;
 }
 
 /** Lists the submissions at these paths. A path that is gone or empty has none. */
@@ -25,6 +31,7 @@ export async function uploadsIn(
   engine: Reader,
   paths: readonly string[],
   labs: readonly LabInfo[],
+  dueMs = Infinity,
 ): Promise<Upload[]> {
   const uploads: Upload[] = [];
   for (const path of paths) {
@@ -33,7 +40,11 @@ export async function uploadsIn(
       for (const { name, handin, isNamedAlone } of submissions) {
         const files = [...(handin.files?.values() ?? [handin.path])];
         const folder = isNamedAlone === true ? undefined : resolve(path);
-        uploads.push({ name, place: placeOf(handin), folder, digest: digestOfFiles(files) });
+        const repository = new Repository(handin.path);
+        const punctualCommit = handin.files === undefined ? repository.lastUntil(dueMs)?.id : undefined;
+        const hasMovedOn = punctualCommit !== undefined && punctualCommit !== repository.head?.id;
+        const digest = digestOfFiles(files);
+        uploads.push({ name, place: placeOf(handin), folder, digest, punctualCommit, hasMovedOn });
       }
     } catch (error) {
       if (!(error instanceof NothingToGrade)) throw error;
@@ -63,19 +74,30 @@ export function withUploads(
   const folders = [...new Set([...(earlier?.folders ?? []), ...own])];
   const digests = new Set([
     ...(earlier?.digests ?? []),
-    ...uploads.filter(isCounted).map((one) => one.digest),
+    ...uploads.filter(isCounted).flatMap((one) => [one.digest, one.punctualCommit ?? []].flat()),
   ]);
   return folders.length === 0 ? times : { ...times, uploads: { folders, digests: [...digests].sort() } };
 }
 
-/** Lists the paths of the submissions that were added or replaced since a folder's grading. */
+/**
+ * Lists the paths of the submissions that were added or replaced since a folder's grading. A repository lasts the whole
+ * term, so a pull counts only if it has brought a commit from before the due date.
+ */
 export async function ungradedUploads(
   engine: Reader,
-  { origin, times }: ResultsFolder,
+  { origin, times, results }: ResultsFolder,
   labs: readonly LabInfo[],
 ): Promise<string[]> {
   const { folders = [], digests = [] } = times?.uploads ?? {};
   const paths = folders.map((folder) => resolve(origin, folder)).filter(existsSync);
-  const uploads = await uploadsIn(engine, paths, labs);
-  return uploads.filter((one) => !digests.includes(one.digest)).map(({ place }) => place);
+  const uploads = await uploadsIn(engine, paths, labs, results && lastDueMs(results));
+  const isGraded = ({ digest, punctualCommit = '', hasMovedOn }: Upload): boolean =>
+    digests.includes(digest) || (hasMovedOn && digests.includes(punctualCommit));
+  return uploads.filter((one) => !isGraded(one)).map(({ place }) => place);
+}
+
+/** Returns the latest due date of a grading's labs, if they have any. */
+export function lastDueMs({ labs }: Pick<Results, 'labs'>): number | undefined {
+  const dues = labs.flatMap(({ latePolicy }) => dueInText(latePolicy)?.dueMs ?? []);
+  return dues.length === 0 ? undefined : Math.max(...dues);
 }

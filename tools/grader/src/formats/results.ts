@@ -7,6 +7,7 @@ import {
 } from '@lockstep/runs';
 import { doubtSchema, explanationSchema, phraseSchema, type Failure } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
+import { commitRuleSchema } from './schema.ts';
 import { holdSchema } from './holds.ts';
 import { recordedTermsSchema } from './terms.ts';
 
@@ -65,6 +66,15 @@ const unit = z
   .literal('hour')
   .exactOptional()
   .describe("With `termLateHours`, all of the term's days are hours.");
+
+const commitSchema = z.strictObject({
+  id: z.string().describe('The commit that was graded.'),
+  chosenBy: z.string().describe("The tag's full name, or the student's deadline."),
+  first: z.string().exactOptional().describe('The commit that this first chose after the deadline.'),
+});
+
+/** The commit of a clone that a row is about. */
+export type GradedCommit = z.infer<typeof commitSchema>;
 
 const late = z.strictObject({
   days: z.int().describe("Days after the student's deadline, rounded up."),
@@ -232,6 +242,7 @@ const score = z.strictObject({
     .string()
     .exactOptional()
     .describe("The platform's name for the submission or its first file. A folder ends with `/`."),
+  commit: commitSchema.exactOptional().describe('Present if the setting `commit` chose the work.'),
   late: late.exactOptional(),
   termLateDays: z
     .strictObject({
@@ -334,6 +345,7 @@ export const resultsSchema = z.strictObject({
   lockstepVersion: z.string().describe('The version of Lockstep that graded the class.'),
   nodeMajor: z.int().describe('The major version of Node that graded the class.'),
   assignment: z.string().exactOptional().describe("The assignment's name in `grading.yaml`."),
+  commit: commitRuleSchema.exactOptional().describe('As set in `grading.yaml`.'),
   credit: z.enum(CREDIT_POLICIES).describe('The policy for partial credit.'),
   seeds: z.int().describe('The default number of seeds per test. Some tests run extra seeds.'),
   hasSecretSeeds: z.boolean().describe('True if the seeds are derived from a course secret.'),

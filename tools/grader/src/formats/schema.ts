@@ -60,6 +60,12 @@ const accept = z
     error: 'name the students who get 0; `lockstep grade` prints that line',
   });
 
+/** Accepts a way to choose a clone's commit. */
+export const commitRuleSchema = z.union([
+  z.literal('before-deadline'),
+  z.strictObject({ tag: z.string().min(1) }),
+]);
+
 const labConfig = z.strictObject({
   weight: amount
     .exactOptional()
@@ -105,6 +111,9 @@ const labConfig = z.strictObject({
     .enum(['reference', 'own'])
     .exactOptional()
     .describe("Whose code to use for the underlying labs: the reference (default) or the student's own."),
+  commit: commitRuleSchema
+    .exactOptional()
+    .describe("Which commit of a Git clone to grade. Default: the clone's files as they are."),
   late: late.exactOptional().describe('A due date for this lab, which overrides the one for the class.'),
   accept: accept
     .exactOptional()

@@ -2,6 +2,7 @@ import type { Sources } from '@lockstep/test-harness/load';
 import type { Handin } from '@lockstep/test-harness/runner';
 import type { ExportName } from './export-names.ts';
 import type { Hold } from './holds.ts';
+import type { GradedCommit } from './results.ts';
 
 /** A student. */
 export interface Person {
@@ -40,6 +41,8 @@ export interface Submission {
   readonly extendedTo?: string;
   /** The whole class's due date on the platform, in ISO 8601. It counts if it's later than the teacher's file says. */
   readonly classDue?: string;
+  /** Set if `handin` is one commit of a clone. */
+  readonly commit?: GradedCommit;
   /** The platform marked it as late but gave no time. */
   readonly isMarkedLate?: true;
   /** A sentence that explains why it can't be graded. */

@@ -38,6 +38,7 @@ export interface HandedIn extends Pick<
   | 'notes'
   | 'routineNotes'
   | 'exportName'
+  | 'commit'
   | 'platform'
 > {
   /** True if the student has no submission. */
@@ -189,7 +190,7 @@ class Settlement {
     const { students } = this.#identity;
     const known = keysOfRow({ name, students: [...students] });
     const aliases = [...this.#identity.keys].filter((key) => !known.includes(key)).sort();
-    const { exportName, isAbsent } = this.#handin;
+    const { exportName, isAbsent, commit } = this.#handin;
     const settled = given.map((lab) => this.#settleLab(lab));
     const used = this.#useTermDays(settled);
     const labs = settled.map((lab) => this.#withLateness(lab));
@@ -205,6 +206,7 @@ class Settlement {
       ...(isAbsent && { isAbsent }),
       ...(this.#time === undefined ? {} : { handedInAt: new Date(this.#time).toISOString() }),
       ...(exportName === undefined ? {} : { exportName }),
+      ...(commit && { commit }),
       ...(late === undefined || late.days === 0 ? {} : { late: { ...late, ...used, before } }),
       ...(final === undefined ? {} : { override: recordOf(final, earned) }),
       points: shortPoints(final?.points ?? earned),

@@ -10,7 +10,7 @@ import type { TimeClaim } from './reconcile.ts';
 /** What is known about when a student handed in. All times are in ms since 1970. */
 export interface Timing extends Pick<
   Submission,
-  'isMarkedLate' | 'platform' | 'handedInAt' | 'handedIn' | 'exportName'
+  'isMarkedLate' | 'platform' | 'handedInAt' | 'handedIn' | 'exportName' | 'commit'
 > {
   /** The student's row in the last grading. */
   readonly earlier?: SubmissionResult | undefined;
@@ -110,6 +110,8 @@ function onGradescope({ lateBy }: ListedLateness, timing: Timing): Range[] {
 
 /** Students can set the time of a commit and of a tag, so an early one proves nothing. */
 function ofGit(timing: Timing): SourcedTime[] {
+  // The teacher has chosen to go by the commit's own date.
+  if (timing.commit !== undefined) return [];
   const pushedMs = lastPushMs(timing);
   const lastMs = Math.max(timing.committedMs ?? 0, pushedMs);
   if (lastMs <= (timing.timeMs ?? 0)) return [];
