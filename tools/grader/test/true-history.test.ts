@@ -209,7 +209,7 @@ test.for(Object.entries(PLATFORMS))(
           if (row.status !== 'graded') continue;
           const isDecided = upload === undefined ? missing.includes(id) : upload.builds || !settled.has(id);
           const truth = upload?.builds === true ? truthOf(state, drawn, platform) : 0;
-          expect([id, isDecided, row.points]).toEqual([id, true, expect.closeTo(truth, 2)]);
+          expect([id, isDecided, row.points]).toEqual([id, true, Math.round(truth * 100 + 1e-6) / 100]);
           if (row.points > 0) settled.add(id);
         }
         // The teacher confirms those who really have no work.
