@@ -28,6 +28,8 @@ export async function runMap(
       }
       runs.push({ source, partition, path: file.path, start, end: file.size });
     }
+    // Otherwise the pairs would only move into the file's own buffer, which can be far larger than memoryBytes.
+    await file.flush();
     buffer = new PairBuffer();
   }
 
@@ -36,7 +38,6 @@ export async function runMap(
     if (buffer.bytes >= memoryBytes) await spill();
   }
   await spill();
-  await file.flush();
   file.keep();
   return runs;
 }
