@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { refuseOtherStudent } from './class-lists.ts';
+import { itemNamed } from './manual-items.ts';
 import { findInRoster, ownHeader, type Roster } from './roster.ts';
 import { EMAIL, headerFor, ID, NAME } from './roster-columns.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
@@ -17,7 +18,7 @@ import {
 export interface Override {
   /** The student's id, name or email, or the submission's name. */
   readonly student: string;
-  /** A test id, a lab id or `total`. */
+  /** The id of a test, of a lab or of an item that a person grades, or `total`. */
   readonly target: string;
   readonly points: number;
   /** The maximum that the points are out of, as in `4 of 5`. They are scaled to the target's maximum. */
@@ -53,6 +54,8 @@ export interface OverridesOptions {
   readonly roster?: Roster;
   /** The teacher's own header for the students' ids. */
   readonly id?: RosterColumns['id'];
+  /** The ids of the items that a person grades. */
+  readonly items?: readonly string[];
   /** Checks the whole table first. It also gets each row's target, in lowercase, and the used columns. */
   readonly check?: (table: Table, targets: readonly string[], used?: readonly string[]) => void;
 }
@@ -74,7 +77,7 @@ function readOverridesTable(file: string, known: string[], encoding: string | un
 
 /** Reads a file of overrides. Throws {@link BadGrading}. */
 export function readOverrides(file: string, encoding?: string, options: OverridesOptions = {}): Override[] {
-  const { roster = [], id = [] } = options;
+  const { roster = [], id = [], items = [] } = options;
   const table = readOverridesTable(file, [...Object.values(COLUMNS), id].flat(), encoding);
   const { headers, rows, lines } = table;
   const names = new Map(
@@ -98,15 +101,19 @@ export function readOverrides(file: string, encoding?: string, options: Override
   const further = headers.filter((header) => !used.includes(header));
   const people = further.filter((header) => headerFor([header], [...NAME, ...EMAIL]) !== undefined);
   const seen = new Set<string>();
-  return rows.map((row, i) => {
+  return rows.flatMap((row, i) => {
     const cell = (column: keyof typeof COLUMNS | keyof typeof OPTIONAL): string => {
       const header = names.get(column) ?? optional.get(column);
       return header === undefined ? '' : (row[header] ?? '');
     };
     const where = `${file}, line ${lines[i] ?? i + 2}`;
+    const item = itemNamed(where, cell('test'), items);
+    // A teacher may list the whole class first, and fill in the points while reading.
+    if (item !== undefined && cell('points') === '') return [];
     const points = shareIn(where, cell('points'));
     if (cell('student') === '') throw new BadGrading(`${where}: an override needs a student.`);
-    if (cell('reason') === '') throw new BadGrading(`${where}: an override needs a reason.`);
+    if (cell('reason') === '' && item === undefined)
+      throw new BadGrading(`${where}: an override needs a reason.`);
     if (/^\d{1,2}$/.test(cell('reason')))
       throw new BadGrading(
         `${where}: the reason is "${cell('reason')}". If the points have a decimal comma, ` +
@@ -114,7 +121,7 @@ export function readOverrides(file: string, encoding?: string, options: Override
       );
     const override = {
       student: plainNumber(cell('student')),
-      target: cell('test'),
+      target: item ?? cell('test'),
       ...points,
       reason: cell('reason'),
       ...(cell('note') !== '' && { note: cell('note') }),

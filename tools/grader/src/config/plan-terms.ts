@@ -5,7 +5,7 @@ import { lastFitting, patternsOf } from '../formats/patterns.ts';
 import type { GradingConfig, LabConfig } from '../formats/schema.ts';
 import type { Terms } from '../formats/terms.ts';
 import { latePolicy, lateTerms } from '../time/late.ts';
-import type { LabPlan } from './plan.ts';
+import { maximumOf, type LabPlan } from './plan.ts';
 
 /**
  * Returns the terms that a plan grades by. They name no hidden test, because students can read them.
@@ -30,10 +30,11 @@ export function termsOfPlan(plan: LabPlan, config: GradingConfig, goEdition: str
     );
   return {
     catalogue: plan.catalogue,
-    total: totalOf(tests),
+    total: roundPoints(maximumOf(plan)),
     points,
     goPoints,
     hiddenPoints: totalOf(tests.filter(isHidden)),
+    manual: { ...settings.manual },
     award: (plan.awarded ?? []).filter((id) => id in points || id in goPoints).sort(),
     credit: config.credit ?? 'all-seeds',
     seeds: config.seeds ?? null,

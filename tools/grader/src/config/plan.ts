@@ -10,6 +10,7 @@ import {
   suiteAsRecorded,
 } from './catalogue.ts';
 import { installedCatalogue } from './choose-catalogue.ts';
+import { manualItemsOf, type ManualItem } from './manual-items.ts';
 import { movedTests, type MovedTest } from './needed-parts.ts';
 import { fitsPattern, lastFitting, patternsOf } from '../formats/patterns.ts';
 import type { GradingConfig, LabConfig } from '../formats/schema.ts';
@@ -29,6 +30,8 @@ export interface LabPlan {
   readonly late?: LatePolicy;
   /** The search, if any. Its row is in `lab`, after the tests. */
   readonly search?: SearchPlan;
+  /** The items that a person grades, on top of the tests in `lab`. */
+  readonly manual?: readonly ManualItem[];
   /** The maximum percentage of the lab's points that code with a safety violation can earn. */
   readonly safetyCeiling?: number;
   /** The same for code with a data race. */
@@ -123,6 +126,7 @@ export function planLab(input: PlanInput): LabPlan {
     ...(safetyCeiling === 100 ? {} : { safetyCeiling }),
     ...(raceCeiling === 100 ? {} : { raceCeiling }),
     ...(search === undefined ? {} : { search: { ...search, test: weighted ?? search.test } }),
+    manual: manualItemsOf(lab.id, config),
     hidden: new Set(all.map(({ id }) => id).filter((id) => !known.has(id))),
     replacesUnfairSeeds: (input.unfairSeeds ?? catalogue.unfairSeeds) === 'replaced',
     dropped,
@@ -238,11 +242,17 @@ export function planAssignment(input: PlanInput): LabPlan {
   return plan.search ? { ...plan, search: narrowSearch(plan.search, lab, testsOf(plan.lab)) } : plan;
 }
 
+/** The lab's maximum: its tests, and the items that a person grades. */
+export function maximumOf({ lab, manual = [] }: LabPlan): number {
+  return sum([...testsOf(lab), ...manual].map(({ points }) => points));
+}
+
 /** The valid targets of an override. */
 export function overrideTargets(plans: readonly LabPlan[]): string[] {
   const tests = plans.flatMap(({ lab, otherTests = [] }) => [...testsOf(lab), ...otherTests]);
   const ids = [...tests.map(({ id }) => id), ...plans.flatMap(({ dropped = [] }) => dropped)];
-  return ['total', ...plans.map(({ lab }) => lab.id), ...new Set(ids)];
+  const items = plans.flatMap(({ manual = [] }) => manual).map(({ id }) => id);
+  return ['total', ...plans.map(({ lab }) => lab.id), ...items, ...new Set(ids)];
 }
 
 /** Settings that choose or weigh a test of another language were written for its suite, which then sets the total. */

@@ -3,7 +3,7 @@ import { BadGrading } from '../formats/bad-grading.ts';
 import type { Results } from '../formats/results.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { whyNoScore } from './held.ts';
-import { explain, onlyRow, reportedTests } from './one-row.ts';
+import { explain, onlyRow, reportedItems, reportedTests } from './one-row.ts';
 
 /** Classroom 50 accepts only integers, so fractional points are multiplied by this factor. */
 const PARTS = 100;
@@ -34,7 +34,9 @@ export function toClassroom50(input: ExportInput): Exported {
         `${missing.join(', ')}.`,
     );
   }
-  const scale = hasWholePoints(results) && Number.isInteger(row.points) ? 1 : PARTS;
+  const items = reportedItems(row);
+  const amounts = [row.points, ...items.flatMap(({ points, possible }) => [points, possible])];
+  const scale = hasWholePoints(results) && amounts.every(Number.isInteger) ? 1 : PARTS;
   const whole = (points: number): number => Math.round(shortPoints(points) * scale);
   /** A test's override can exceed its maximum, and Classroom 50 would reject the whole result. */
   const score = (points: number, possible: number): object => ({
@@ -44,6 +46,20 @@ export function toClassroom50(input: ExportInput): Exported {
   const datetime = env['SUBMITTED_AT'] ?? row.handedInAt ?? new Date().toISOString();
   // Older runners use USERNAME and MODE.
   const owner = env['OWNER'] ?? env['USERNAME'];
+  const tests = reportedTests(results, row).map((test) => {
+    const output = explain(row, test);
+    return {
+      'test-name': test.id,
+      passed: test.result?.status === 'pass',
+      ...score(test.points, test.possible),
+      ...(output === '' ? {} : { output }),
+    };
+  });
+  const manual = items.map(({ id, points, possible }) => ({
+    'test-name': id,
+    passed: points >= possible,
+    ...score(points, possible),
+  }));
   const content = toJson({
     schema: 'classroom50/result/v1',
     ...Object.fromEntries(Object.entries(IDENTITY).map(([key, name]) => [key, env[name]])),
@@ -52,15 +68,7 @@ export function toClassroom50(input: ExportInput): Exported {
     review: env['REVIEW_URL'] ?? env['COMMIT_URL'],
     datetime: datetime.replace(/\.\d+Z$/, 'Z'),
     ...score(row.points, row.possible),
-    tests: reportedTests(results, row).map((test) => {
-      const output = explain(row, test);
-      return {
-        'test-name': test.id,
-        passed: test.result?.status === 'pass',
-        ...score(test.points, test.possible),
-        ...(output === '' ? {} : { output }),
-      };
-    }),
+    tests: [...tests, ...manual],
   });
   const notes =
     owner === undefined

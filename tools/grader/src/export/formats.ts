@@ -6,7 +6,7 @@ import { forStudents } from './for-students.ts';
 import { toGradebookCsv } from './gradebook-csv.ts';
 import { toGradescope } from './gradescope.ts';
 import { toJUnit } from './junit.ts';
-import { notesOnHeld } from './held.ts';
+import { notesOnHeld, withPendingHeld } from './held.ts';
 import { fillMoodleWorksheet } from './moodle.ts';
 import {
   fillBlackboardGradebook,
@@ -59,9 +59,13 @@ export const EXPORT_FORMATS = {
 /** See {@link EXPORT_FORMATS}. */
 export type ExportFormat = keyof typeof EXPORT_FORMATS;
 
+/** These formats may report the tests' score before a person has given the other points. */
+const FEEDBACK: readonly ExportFormat[] = ['gradescope', 'classroom50', 'junit', 'ctrf', 'pages'];
+
 /** Converts results to another program's format. Throws `BadGrading` if the format needs more information. */
 export function exportResults(format: ExportFormat, input: ExportInput): Exported {
-  const results = input.labs === undefined ? input.results : selectLabs(input.results, input.labs);
+  const all = FEEDBACK.includes(format) ? input.results : withPendingHeld(input.results);
+  const results = input.labs === undefined ? all : selectLabs(all, input.labs);
   const exported = EXPORT_FORMATS[format].write({ ...input, results: forStudents(results) });
   const above = results.submissions
     .flatMap((row) => row.members ?? row)

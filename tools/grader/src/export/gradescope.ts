@@ -1,9 +1,9 @@
 import { count, shortPoints, sum, toJson } from '@lockstep/runs';
 import { visibleLines } from '@lockstep/test-harness/trace';
-import type { SubmissionResult } from '../formats/results.ts';
+import type { ManualResult, SubmissionResult } from '../formats/results.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { isHeld, whyNoScore } from './held.ts';
-import { explain, onlyRow, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';
+import { explain, onlyRow, remarksOn, reportedItems, reportedTests, type ReportedTest } from './one-row.ts';
 import { homeCommand } from './home-commands.ts';
 import { circumstancesOf, summaryOf } from './summary.ts';
 
@@ -62,8 +62,15 @@ function withScore({ results, times }: ExportInput, row: SubmissionResult): stri
     output_format: 'text',
     visibility: 'visible',
     stdout_visibility: 'hidden',
-    tests: tests.map((test, i) => testOf(row, test, shortPoints(upTo(i + 1) - upTo(i)))),
+    tests: [
+      ...tests.map((test, i) => testOf(row, test, shortPoints(upTo(i + 1) - upTo(i)))),
+      ...reportedItems(row).map(itemOf),
+    ],
   });
+}
+
+function itemOf({ id, points, possible }: ManualResult): object {
+  return { name: id, score: shortPoints(points), max_score: shortPoints(possible), visibility: 'visible' };
 }
 
 function testOf(row: SubmissionResult, test: ReportedTest, maximum: number): object {

@@ -3,6 +3,7 @@ import { fullName } from '../class/row-names.ts';
 import type { Hold } from '../formats/holds.ts';
 import type { Results, SubmissionResult } from '../formats/results.ts';
 import { groupHeld } from '../points/held.ts';
+import { doubtsOnPending } from '../points/manual-points.ts';
 import type { PageSpeech } from '../report/language.ts';
 
 const TO_GIVE_ZERO = 'To give them 0, add this line under `accept` in grading.yaml, and grade again:';
@@ -10,6 +11,19 @@ const TO_GIVE_ZERO = 'To give them 0, add this line under `accept` in grading.ya
 /** True if the row's grade is held, or that of any of its members. */
 export function isHeld(row: SubmissionResult): boolean {
   return [row, ...(row.members ?? [])].some(({ status }) => status === 'not-graded');
+}
+
+/** Holds the scores that still lack a person's points. An autograder may state those, but a gradebook mustn't. */
+export function withPendingHeld(results: Results): Results {
+  const held = <Row extends SubmissionResult>(row: Row): Row => {
+    const holds = row.status === 'graded' ? row.labs.flatMap(doubtsOnPending) : [];
+    return holds.length === 0 ? row : { ...row, status: 'not-graded', holds };
+  };
+  const submissions = results.submissions.map(({ members, ...row }) => ({
+    ...held(row),
+    ...(members && { members: members.map(held) }),
+  }));
+  return { ...results, submissions };
 }
 
 /** The doubts that concern any of these labs. */

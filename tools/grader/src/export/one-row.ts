@@ -14,7 +14,7 @@ import { BadGrading } from '../formats/bad-grading.ts';
 import { isSearch } from '../config/search-plan.ts';
 import type { ExportInput } from './export-input.ts';
 import { say } from '../report/language.ts';
-import type { LabResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
+import type { LabResult, ManualResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
 import { isHeld, whyNoScore } from './held.ts';
 import { hasNotRun, NOT_RUN } from '../report/cause.ts';
 
@@ -78,6 +78,11 @@ export function reportedTests(results: Results, row: SubmissionResult): readonly
       };
     });
   });
+}
+
+/** Lists the items that a person grades and that count toward the row's maximum. */
+export function reportedItems({ labs }: SubmissionResult): ManualResult[] {
+  return labs.flatMap(({ manual = [] }) => manual).filter(({ isPending }) => isPending !== true);
 }
 
 /** Returns the lines about a lab besides its tests: warnings, skipped tests, data races and advice. */

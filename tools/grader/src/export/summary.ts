@@ -1,6 +1,7 @@
 /* What a student reads about their settled total. */
 import { count, describeCeiling, describeDeduction, shortPoints } from '@lockstep/runs';
-import type { LabResult, SubmissionResult } from '../formats/results.ts';
+import { nameOfItem } from '../config/manual-items.ts';
+import type { LabResult, ManualResult, SubmissionResult } from '../formats/results.ts';
 import { describeCappedPoints } from '../points/apply-ceiling.ts';
 import { describeDaysLeft } from '../time/term-needs.ts';
 
@@ -34,6 +35,7 @@ export function circumstancesOf(row: SubmissionResult, withPoints = false): stri
         ? []
         : [describeCeiling(lab.ceiling), describeCappedPoints(lab, lab.ceiling)],
     ),
+    ...labs.flatMap(({ manual = [] }) => manual).flatMap(describeItem),
     ...labs.flatMap(describeOverride),
     ...(late === undefined ? [] : [describeLate(late, withPoints)]),
     ...(late?.termDays === undefined
@@ -49,6 +51,18 @@ export function circumstancesOf(row: SubmissionResult, withPoints = false): stri
 
 function whyNotRun({ lab, reason }: LabResult): string[] {
   return reason === undefined ? [] : [`${lab}: ${reason}`];
+}
+
+function describeItem(item: ManualResult): string[] {
+  const [name, points, possible] = [nameOfItem(item), shortPoints(item.points), shortPoints(item.possible)];
+  if (item.isPending)
+    return [`Up to ${possible} points for ${name} come on top of the tests. Your teacher gives them.`];
+  if (item.override === undefined) return [];
+  const { note } = item.override;
+  return [
+    `Your teacher gave you ${points} of ${possible} points for ${name}.`,
+    ...(note === undefined ? [] : [`Your teacher's note on ${name}: ${note}`]),
+  ];
 }
 
 function describeOverride({ lab, override }: LabResult): string[] {

@@ -145,6 +145,10 @@ export const HOLD_REASONS = {
     title: 'The work or its points have changed since an override',
     advice: 'Remove the override, or change its points.',
   },
+  'manual-points': {
+    title: 'The grade needs points that you give',
+    advice: 'Add the points to the file of overrides.',
+  },
   'not-due': {
     title: "The work isn't due yet",
     advice: 'Download the submissions again after the deadline, and grade them.',
@@ -167,7 +171,7 @@ export type HoldReason = keyof typeof HOLD_REASONS;
 export const holdReasonSchema = z.enum(Object.keys(HOLD_REASONS) as [HoldReason, ...HoldReason[]]);
 
 /** These grades have no points that a teacher could accept. */
-const UNFINISHED = ['internal-error', 'interrupted', 'needs-review'] as const;
+const UNFINISHED = ['internal-error', 'interrupted', 'manual-points', 'needs-review'] as const;
 
 /** The reasons that `accept` in `grading.yaml` takes. */
 export const acceptableSchema = holdReasonSchema.exclude(UNFINISHED);

@@ -134,6 +134,24 @@ const gradedTest = z.strictObject({
   awarded: z.literal(true).exactOptional().describe('True if `grading.yaml` lists it under `award`.'),
 });
 
+const manualResult = z.strictObject({
+  id: z.string().describe("The lab's id and the item's name, as in `raft/style`."),
+  points: z.number(),
+  possible: z.number(),
+  override: override.exactOptional().describe('Present if a line of the overrides gave the points.'),
+  isPending: z
+    .literal(true)
+    .exactOptional()
+    .describe(
+      "The item still needs its points. That holds a class's grade. If a submission is graded by itself, the " +
+        "lab's `possible` leaves the item out instead.",
+    ),
+  givenFor: z
+    .strictObject({ share: z.number(), work: z.string() })
+    .exactOptional()
+    .describe('The share of the maximum that was last given, and a fingerprint of the work that it was for.'),
+});
+
 const labResult = z.strictObject({
   lab: z.string(),
   status: z
@@ -166,6 +184,10 @@ const labResult = z.strictObject({
   possible: z.number(),
   deductions: z.array(deductionSchema).exactOptional().describe('What parts lose for safety violations.'),
   ceiling: ceilingSchema.exactOptional(),
+  manual: z
+    .array(manualResult)
+    .exactOptional()
+    .describe("The items that a person grades. The lab's points include them, and no ceiling lowers them."),
   late: late
     .exactOptional()
     .describe(
@@ -402,6 +424,8 @@ export type SubmissionResult = z.infer<typeof submission>;
 export type LabResult = z.infer<typeof labResult>;
 /** What the search for similar code covered in one lab. */
 export type Coverage = z.infer<typeof coverage>;
+/** The score of one item that a person grades. */
+export type ManualResult = z.infer<typeof manualResult>;
 /** One test's score. */
 export type TestResult = z.infer<typeof test>;
 

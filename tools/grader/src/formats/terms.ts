@@ -39,6 +39,7 @@ export const termsSchema = z.object({
   points: points.describe('The public tests that count, with their points.'),
   goPoints: points.describe('The same for tests that only Go has, if the settings name any tests.'),
   hiddenPoints: z.number().describe('The points of the hidden tests and the search.'),
+  manual: points.describe('The items that a person grades, with their maximum. `total` includes them.'),
   award: z.array(z.string()),
   credit: z.enum(CREDIT_POLICIES),
   seeds: setting.describe('Ignores `--seeds`.'),

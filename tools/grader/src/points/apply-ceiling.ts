@@ -1,5 +1,6 @@
 import { DATA_RACE, roundPoints, shortPoints, type Ceiling, type RaceCheck } from '@lockstep/runs';
 import type { LabResult } from '../formats/results.ts';
+import { manualPointsOf } from './manual-points.ts';
 
 /** Adds the outcome of the check for data races to a result. Of two ceilings, the lower one applies. */
 export function withRaceCheck(lab: LabResult, raceCheck: RaceCheck, percent: number | undefined): LabResult {
@@ -21,6 +22,9 @@ export function applyCeiling({ ceiling, ...lab }: LabResult): LabResult {
 }
 
 /** Describes how many points the safety ceiling removed. */
-export function describeCappedPoints({ lab, points }: LabResult, { before }: Ceiling): string {
-  return `The safety ceiling lowers ${lab} from ${shortPoints(before)} to ${shortPoints(points)} points.`;
+export function describeCappedPoints(result: LabResult, { before }: Ceiling): string {
+  const [from, to] = [before, result.points - manualPointsOf(result)].map(shortPoints);
+  return result.manual === undefined
+    ? `The safety ceiling lowers ${result.lab} from ${from} to ${to} points.`
+    : `The ceiling applies only to the tests of ${result.lab}, and lowers them from ${from} to ${to} points.`;
 }

@@ -1,23 +1,21 @@
 import { shortPoints, sum } from '@lockstep/runs';
+import { nameOfItem } from '../config/manual-items.ts';
 import type { LabResult, SubmissionResult } from '../formats/results.ts';
 import { timeLate } from '../time/late.ts';
+import { givenItems, manualPointsOf } from './manual-points.ts';
 
 /** One thing besides the tests that changed a score. */
 export interface Adjustment {
   /** The points that it added. A deduction is negative. */
   readonly points: number;
   readonly cause: string;
+  /** True for points that come on top, which have a plus sign even if they are 0. */
+  readonly isAdded?: true;
 }
 
 /** Lists what changed a lab's points, in order. An override of the whole lab makes earlier changes irrelevant. */
-export function adjustmentsOfLab({
-  lab,
-  points,
-  override,
-  deductions = [],
-  ceiling,
-  tests,
-}: LabResult): Adjustment[] {
+export function adjustmentsOfLab(result: LabResult): Adjustment[] {
+  const { lab, points, override, deductions = [], ceiling, tests } = result;
   if (override !== undefined) return [{ points: points - override.earned, cause: `override of ${lab}` }];
   return [
     ...tests.flatMap((test) =>
@@ -30,7 +28,17 @@ export function adjustmentsOfLab({
     ),
     ...(ceiling === undefined
       ? []
-      : [{ points: points - ceiling.before, cause: `capped at ${ceiling.percent} %` }]),
+      : [
+          {
+            points: points - manualPointsOf(result) - ceiling.before,
+            cause: `capped at ${ceiling.percent} %`,
+          },
+        ]),
+    ...givenItems(result).map((item) => ({
+      points: item.points,
+      cause: `points for ${nameOfItem(item)}`,
+      isAdded: true as const,
+    })),
   ];
 }
 
@@ -67,7 +75,8 @@ export function formatArithmetic(
     // Subtract rounded subtotals, so that the printed numbers add up.
     const change = shortPoints(exact + one.points) - shortPoints(exact);
     exact += one.points;
-    return `${change > 0 ? '+' : '−'} ${shortPoints(Math.abs(change))} (${say(one.cause)})`;
+    const isGain = change > 0 || one.isAdded === true;
+    return `${isGain ? '+' : '−'} ${shortPoints(Math.abs(change))} (${say(one.cause)})`;
   });
   return `${start} ${terms.join(' ')} = ${shortPoints(points)}`;
 }

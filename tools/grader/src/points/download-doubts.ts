@@ -35,11 +35,13 @@ export function doubtOnDownload(
  */
 export function doubtsOnBrokenUpload(row: SubmissionResult, earlier: SubmissionResult | undefined): Hold[] {
   if (earlier === undefined) return [];
+  // A grade that only waits for a person's points has settled those of its tests.
+  const hadNoDoubt = (earlier.holds ?? []).every(({ reason }) => reason === 'manual-points');
   return row.labs.flatMap(({ lab, status, points, needsReview }) => {
     if ((status !== 'refused' && status !== 'missing') || needsReview === true) return [];
     const carried = earlier.holds?.find((one) => one.reason === 'broken-upload' && one.lab === lab)?.claims;
     const before = earlier.labs.find((one) => one.lab === lab);
-    const wasSettled = earlier.status === 'graded' && earlier.points > 0 && before?.status === 'graded';
+    const wasSettled = hadNoDoubt && earlier.points > 0 && before?.status === 'graded';
     const claims =
       wasSettled && before.points > points
         ? [

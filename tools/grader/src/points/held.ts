@@ -115,7 +115,7 @@ function mayBeRight(doubt: RowDoubt, submissions: readonly SubmissionResult[]): 
   if (reason === 'several-submissions' && hasTwoRows) return false;
   const lab = row.labs.find((one) => one.lab === id);
   if (isAboutOwner(reason) && row.labs.every(({ hash }) => hash === undefined)) return false;
-  const isChosen = (row.override ?? lab?.override) !== undefined;
+  const isChosen = reason === 'outdated-override' || (row.override ?? lab?.override) !== undefined;
   return isChosen || (row.points > 0 && lab?.points !== 0);
 }
 

@@ -7,7 +7,7 @@ import { claim } from '../formats/claims.ts';
 import { hold, isAboutOwner, type Hold } from '../formats/holds.ts';
 import type { LabResult } from '../formats/results.ts';
 import { memberNamed } from './members.ts';
-import { worthOf } from './override-worth.ts';
+import { isManual, worthOf } from './override-worth.ts';
 import { isOutdated, isUnchanged, type Standing } from './situation.ts';
 
 /** Finds the overrides of a lab or of the total whose work has changed, or earns other points, as after an award. */
@@ -63,7 +63,7 @@ export function misfitOverrides(
 ): Hold[] {
   return overrides.flatMap(({ target, points, isBonus }) => {
     const own = labs.find(({ lab }) => target.startsWith(`${lab}/`));
-    if (own === undefined) return [];
+    if (own === undefined || isManual(plans, target)) return [];
     const claims = [claim('points', 'teacher', `${target} ${points}`)];
     const test = own.tests.find(({ id }) => id === target);
     if (test === undefined && own.tests.length > 0) {

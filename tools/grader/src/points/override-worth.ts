@@ -4,28 +4,34 @@ import { rowsOfStudent } from '../class/row-names.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
-import { overrideTargets, type LabPlan } from '../config/plan.ts';
-import type { Results, SubmissionResult, TestResult } from '../formats/results.ts';
+import { maximumOf, overrideTargets, type LabPlan } from '../config/plan.ts';
+import type { ManualResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
 import { isAtStake, supersededNote } from './remedies.ts';
 
 /**
- * Returns the maximum points of a test, a lab or the total. Overrides are measured against this maximum, even if it
- * includes a broken test that doesn't count toward the student's total.
+ * Returns the maximum points of a test, an item, a lab or the total. Overrides are measured against this maximum, even
+ * if it includes a broken test that doesn't count toward the student's total.
  */
 export function worthOf(plans: readonly LabPlan[], target: string): number {
-  const tests = plans.flatMap(({ lab, otherTests = [] }) =>
-    target === 'total' || target === lab.id
-      ? testsOf(lab)
-      : ([...testsOf(lab), ...otherTests].find(({ id }) => id === target) ?? []),
+  return sum(
+    plans.map((plan) => {
+      const { lab, otherTests = [], manual = [] } = plan;
+      if (target === 'total' || target === lab.id) return maximumOf(plan);
+      return [...testsOf(lab), ...otherTests, ...manual].find(({ id }) => id === target)?.points ?? 0;
+    }),
   );
-  return sum(tests.map(({ points }) => points));
+}
+
+/** True if the target is an item that a person grades. */
+export function isManual(plans: readonly LabPlan[], target: string): boolean {
+  return plans.some(({ manual = [] }) => manual.some(({ id }) => id === target));
 }
 
 /** Scales an override such as `4 of 5` to its target's maximum for this submission. */
 export function inPoints(override: Override, row: SubmissionResult, plans: readonly LabPlan[]): Override {
   const { target, points, outOf } = override;
   if (outOf === undefined) return override;
-  const { possible = 0 } = testIn(row, target) ?? {};
+  const { possible = 0 } = scoreIn(row, target) ?? {};
   const exact = (points / outOf) * (possible > 0 ? possible : worthOf(plans, target));
   // The points of tests are rounded after they are added up.
   return { ...override, points: target.includes('/') ? exact : roundPoints(exact) };
@@ -38,7 +44,7 @@ export function isSuperseded(
   plans: readonly LabPlan[],
 ): boolean {
   if (plans.every((plan) => isAtStake(plan, target))) return false;
-  return isDropped(plans, target) || shortPoints(points) <= shortPoints(testIn(row, target)?.points ?? 0);
+  return isDropped(plans, target) || shortPoints(points) <= shortPoints(scoreIn(row, target)?.points ?? 0);
 }
 
 function isDropped(plans: readonly LabPlan[], test: string): boolean {
@@ -51,7 +57,7 @@ function isDropped(plans: readonly LabPlan[], test: string): boolean {
  */
 export function refuseExcess(override: Override, plans: readonly LabPlan[]): void {
   const { student, target, points, outOf, isBonus } = override;
-  const most = outOf ?? worthOf(plans, target.replace(/\/.*/, ''));
+  const most = outOf ?? worthOf(plans, isManual(plans, target) ? target : target.replace(/\/.*/, ''));
   if (isBonus === true || isDropped(plans, target) || shortPoints(points) <= shortPoints(most)) return;
   throw new BadGrading(
     `The override of ${target} gives ${student} ${shortPoints(points)} points, but the maximum is ` +
@@ -72,7 +78,7 @@ export function refuseShiftedOverrides(before: Results, { overrides, plans }: Gr
     );
     const then = row && earlierWorth(before, row, target);
     if (row === undefined || then === undefined || Math.abs(then - worthOf(plans, target)) < 0.001) return [];
-    return `${student}, ${target}: "${points} of ${shortPoints(testIn(row, target)?.possible ?? then)}"`;
+    return `${student}, ${target}: "${points} of ${shortPoints(scoreIn(row, target)?.possible ?? then)}"`;
   });
   if (shifted.length > 0)
     throw new BadGrading(
@@ -81,13 +87,13 @@ export function refuseShiftedOverrides(before: Results, { overrides, plans }: Gr
     );
 }
 
-function testIn({ labs }: SubmissionResult, id: string): TestResult | undefined {
-  return labs.flatMap(({ tests }) => tests).find((test) => test.id === id);
+function scoreIn({ labs }: SubmissionResult, id: string): TestResult | ManualResult | undefined {
+  return labs.flatMap(({ tests, manual = [] }) => [...tests, ...manual]).find((one) => one.id === id);
 }
 
 function hasApplied(row: SubmissionResult, { target, points }: Override): boolean {
   const scored =
-    target === 'total' ? row : (row.labs.find(({ lab }) => lab === target) ?? testIn(row, target));
+    target === 'total' ? row : (row.labs.find(({ lab }) => lab === target) ?? scoreIn(row, target));
   // If the code couldn't run, its lab lists the overrides of its tests.
   if (scored === undefined) return row.labs.some(({ override }) => override?.reason.includes(`${target}: `));
   return scored.override !== undefined && roundPoints(scored.points) === roundPoints(points);
@@ -95,6 +101,8 @@ function hasApplied(row: SubmissionResult, { target, points }: Override): boolea
 
 function earlierWorth({ labs }: Results, row: SubmissionResult, target: string): number | undefined {
   if (target === 'total') return sum(labs.map(({ possible }) => possible));
+  const item = row.labs.flatMap(({ manual = [] }) => manual).find(({ id }) => id === target);
+  if (item !== undefined) return item.possible;
   const tests = [...labs.flatMap((lab) => lab.tests), ...row.labs.flatMap(({ ownTests = [] }) => ownTests)];
   return labs.find(({ id }) => id === target)?.possible ?? tests.find(({ id }) => id === target)?.points;
 }

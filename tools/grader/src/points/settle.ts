@@ -14,10 +14,11 @@ import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
 import { overridesOf } from './check-lists.ts';
 import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from '../time/late.ts';
 import { deductionsOf } from './deductions.ts';
+import { doubtsOnManualPoints, withManualPoints } from './manual-points.ts';
 import { divideOverrides } from './members.ts';
 import { needOf, spendDays, type Need } from '../time/term-needs.ts';
 import { keysOfRow } from '../class/row-names.ts';
-import { inPoints, isSuperseded, worthOf } from './override-worth.ts';
+import { inPoints, isManual, isSuperseded, worthOf } from './override-worth.ts';
 import { misfitOverrides, outdatedOverrides, unansweredBy, unscopedOverrides } from './override-doubts.ts';
 import { doubtOnDownload, doubtOnEarlyDownload, doubtsOnBrokenUpload } from './download-doubts.ts';
 import { doubtOnMissing } from './missing-work.ts';
@@ -61,8 +62,8 @@ export interface HandedIn extends Pick<
 }
 
 /**
- * Adjusts the suite's points in this order: test overrides, deductions, the ceiling, lab overrides, lateness, and
- * an override of the total. It then holds the grade if a doubt remains.
+ * Adjusts the suite's points in this order: test overrides, deductions, the ceiling, the points that a person gives,
+ * lab overrides, lateness, and an override of the total. It then holds the grade if a doubt remains.
  */
 export function settle(
   result: SubmissionResult,
@@ -84,6 +85,7 @@ export function settle(
       overrides: overrides.filter(applies),
       termDays,
       students,
+      setApart: students.length > 1 ? setForEach([...own.values()]) : [],
       unscoped: unscopedOverrides(
         identity,
         shared.filter((one) => overrides.includes(one) && applies(one)),
@@ -114,6 +116,12 @@ export function settle(
   return { ...group, notes: [...(group.notes ?? []), ...members.map(noteOnMember)], members };
 }
 
+/** Lists the targets for which every member of a group has a line of their own. */
+function setForEach(lists: readonly (readonly Override[])[]): string[] {
+  const targets = lists.map((list) => list.map(({ target }) => target));
+  return targets.flat().filter((target) => targets.every((own) => own.includes(target)));
+}
+
 function besides(own: readonly Override[], shared: readonly Override[]): Override[] {
   return shared.filter(({ target }) => own.every((one) => one.target !== target));
 }
@@ -131,6 +139,8 @@ interface Share {
   /** The term's late days that are left before this assignment. */
   readonly termDays: number;
   readonly students: readonly Person[];
+  /** The targets that each member has their own points for, so that the group's row needs none. */
+  readonly setApart: readonly string[];
   /** Doubts on whether the group's overrides apply to these students. */
   readonly unscoped: readonly Hold[];
 }
@@ -242,6 +252,9 @@ class Settlement {
     return [
       ...(total === undefined ? ofWork : unansweredBy(total, ofWork)),
       ...this.#share.unscoped,
+      ...row.labs
+        .filter(({ lab }) => total === undefined && this.#overrideOf(lab) === undefined)
+        .flatMap((lab) => doubtsOnManualPoints(lab, row.exportName, isClass)),
       ...outdatedOverrides(total === undefined ? standings : [total]),
     ];
   }
@@ -311,17 +324,18 @@ class Settlement {
   #settleLab(lab: LabResult): LabResult {
     const exact = lab.tests.map((test) => this.#settleTest(test, lab));
     const tests = exact.map(roundTest);
+    const { plans } = this.#grading;
     // If the code couldn't run, there are no test rows, so add the points of overridden tests here.
     const given = this.#share.overrides.filter(
-      ({ target }) => tests.length === 0 && target.startsWith(`${lab.lab}/`),
+      ({ target }) => tests.length === 0 && target.startsWith(`${lab.lab}/`) && !isManual(plans, target),
     );
     const earned = roundPoints(sum([...exact, ...given].map(({ points }) => points)));
     const leftOut = sum(exact.map((test, i) => test.possible - (lab.tests[i]?.possible ?? 0)));
     const reason = given.map((one) => `${one.target}: ${one.reason}`).join('; ');
     const note = given.flatMap((one) => one.note ?? []).join(' ');
-    const plan = this.#grading.plans.find((one) => one.lab.id === lab.lab);
+    const plan = plans.find((one) => one.lab.id === lab.lab);
     const deductions = deductionsOf(plan, exact);
-    const settled = applyCeiling({
+    const capped = applyCeiling({
       ...lab,
       tests,
       possible: roundPoints(lab.possible + leftOut),
@@ -331,13 +345,22 @@ class Settlement {
         ? {}
         : { override: { earned: roundPoints(lab.points), reason, ...(note !== '' && { note }) } }),
     });
+    const { overrides, setApart } = this.#share;
+    const settled = withManualPoints(capped, {
+      items: plan?.manual ?? [],
+      overrides,
+      setElsewhere: [...overrides.map(({ target }) => target), ...setApart],
+      exportName: this.#handin.exportName,
+      earlier: this.#earlier,
+      isClass: this.#handin.isClass,
+    });
     const whole = this.#overrideOf(lab.lab);
     if (whole === undefined) return settled;
     const { ceiling: _, deductions: __, ...uncapped } = settled;
     const override = recordOf(whole, settled.points);
     return {
       ...uncapped,
-      possible: roundPoints(worthOf(this.#grading.plans, lab.lab)),
+      possible: roundPoints(worthOf(plans, lab.lab)),
       points: whole.points,
       override,
     };

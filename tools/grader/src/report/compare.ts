@@ -122,6 +122,7 @@ function causesOf(before: SubmissionResult, after: SubmissionResult): string[] {
           ...labCauses(old, lab),
           ...deductionCauses(old, lab),
           ...ceilingCauses(old, lab),
+          ...manualCauses(old, lab),
           ...overrideCauses(old, lab),
         ];
   });
@@ -147,6 +148,14 @@ function overrideCauses(before: LabResult, after: LabResult): string[] {
   const change = `${after.lab}: ${formatPoints(before.points)} → ${formatPoints(after.points)}`;
   if (after.override !== undefined) return [`${change}, by hand: ${after.override.reason}`];
   return before.override === undefined ? [] : [`${change}, no longer overridden`];
+}
+
+function manualCauses({ manual: before = [] }: LabResult, { manual: after = [] }: LabResult): string[] {
+  const ids = new Set([...before, ...after].map(({ id }) => id));
+  return [...ids].flatMap((id) => {
+    const [old = 0, now = 0] = [before, after].map((items) => items.find((one) => one.id === id)?.points);
+    return isSame(old, now) ? [] : `${id}: ${formatPoints(old)} → ${formatPoints(now)}`;
+  });
 }
 
 function deductionCauses(before: LabResult, after: LabResult): string[] {

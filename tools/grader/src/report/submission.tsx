@@ -2,12 +2,14 @@ import { describeCeiling, describeDeduction } from '@lockstep/runs';
 import { formatMs } from '@lockstep/test-harness/text';
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
+import { nameOfItem } from '../config/manual-items.ts';
 import { isSearch } from '../config/search-plan.ts';
 import { describeCappedPoints } from '../points/apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from '../points/arithmetic.ts';
+import { givenItems } from '../points/manual-points.ts';
 import { hasScore } from '../points/settle.ts';
 import { describeDaysLeft } from '../time/term-needs.ts';
-import type { LabResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
+import type { LabResult, ManualResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
 import { timeLate } from '../time/late.ts';
 import { FailureText } from './failure-text.tsx';
 import { LabRemarks } from './lab-remarks.tsx';
@@ -120,6 +122,14 @@ function describeOverride(
   return `Override: ${what} gets ${formatPoints(points)} instead of ${formatPoints(earned)} points (${reason}).`;
 }
 
+function describeItem(item: ManualResult): string {
+  const [name, points, possible] = [nameOfItem(item), formatPoints(item.points), formatPoints(item.possible)];
+  const { reason = '' } = item.override ?? {};
+  return reason === ''
+    ? `The item ${name} gets ${points} of ${possible} points.`
+    : `The item ${name} gets ${points} of ${possible} points (${reason}).`;
+}
+
 function LabSection({
   result,
   hasOthers,
@@ -136,6 +146,7 @@ function LabSection({
     ...result.tests.flatMap(({ id, points, override }) =>
       override === undefined ? [] : [describeOverride(id, points, override)],
     ),
+    ...givenItems(result).map(describeItem),
   ];
   return (
     <div>
