@@ -10,14 +10,12 @@ import { workOf } from './situation.ts';
 /** What decides the items of one lab. */
 export interface ManualInput {
   readonly items: readonly ManualItem[];
-  readonly overrides: readonly Override[];
-  /** The targets whose points are set in some other way: an overridden lab or total, or each member's own item. */
-  readonly setElsewhere: readonly string[];
-  readonly exportName: string | undefined;
+  /** The students' lines, and the targets for which each member of their group has a line instead. */
+  readonly share: { readonly overrides: readonly Override[]; readonly setApart: readonly string[] };
+  /** An autograder has no class, and its score is out of the points that it can give. */
+  readonly handin: { readonly exportName?: string | undefined; readonly isClass: boolean };
   /** The students' row in the last grading. */
   readonly earlier: SubmissionResult | undefined;
-  /** False in an autograder, whose score is out of the points that it can give. */
-  readonly isClass: boolean;
 }
 
 const TO_RENEW = 'Look at the new upload. Then change the points in the file of overrides, or accept them.';
@@ -26,7 +24,7 @@ const TO_RENEW = 'Look at the new upload. Then change the points in the file of 
 export function withManualPoints(lab: LabResult, input: ManualInput): LabResult {
   if (input.items.length === 0) return lab;
   const manual = input.items.map((item) => scoreItem(item, lab, input));
-  const counted = manual.filter(({ isPending }) => input.isClass || isPending !== true);
+  const counted = manual.filter(({ isPending }) => input.handin.isClass || isPending !== true);
   const added = manualPointsOf({ manual });
   const { override } = lab;
   return {
@@ -39,11 +37,13 @@ export function withManualPoints(lab: LabResult, input: ManualInput): LabResult 
 }
 
 function scoreItem({ id, points: possible }: ManualItem, lab: LabResult, input: ManualInput): ManualResult {
-  const line = input.overrides.find(({ target }) => target === id);
+  const { overrides, setApart } = input.share;
+  const line = overrides.find(({ target }) => target === id);
   const before = input.earlier?.labs.find((one) => one.lab === lab.lab);
   const recorded = before?.manual?.find((one) => one.id === id)?.givenFor;
   if (line === undefined) {
-    const isSet = input.setElsewhere.some((target) => ['total', lab.lab, id].includes(target));
+    const targets = [...overrides.map(({ target }) => target), ...setApart];
+    const isSet = targets.some((target) => ['total', lab.lab, id].includes(target));
     const isPending = hasWork(lab) && !isSet;
     // The record outlasts its line, because an old copy of the list may bring the line back.
     return {
@@ -64,7 +64,7 @@ function scoreItem({ id, points: possible }: ManualItem, lab: LabResult, input: 
 
   // Reading a class's code takes days. So the first points are for the upload that was waiting for them.
   const wasWaiting = recorded === undefined && before !== undefined && hasWork(before);
-  const work = wasWaiting ? workIn(before, input.earlier?.exportName) : workIn(lab, input.exportName);
+  const work = wasWaiting ? workIn(before, input.earlier?.exportName) : workIn(lab, input.handin.exportName);
   return { ...given, override, ...((wasWaiting || isKnown(lab)) && { givenFor: { share, work } }) };
 }
 

@@ -1,10 +1,12 @@
 /* The members of a group share their tests' points, but can have their own overrides and late days. */
+import { shortPoints } from '@lockstep/runs';
 import type { Identity } from '../class/match.ts';
 import type { Person } from '../formats/submission.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { Override } from '../config/overrides.ts';
 import { plainKey } from '../formats/tables.ts';
 import type { Results, SubmissionResult } from '../formats/results.ts';
+import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
 
 /** The overrides of a submission. */
 export interface GroupOverrides {
@@ -60,4 +62,23 @@ export function memberNamed({ students, entries }: Identity, name: string): Pers
 export function byMember(results: Results): Results {
   const submissions = results.submissions.flatMap((row): SubmissionResult[] => row.members ?? [row]);
   return { ...results, submissions };
+}
+
+/** Lists the targets for which every member of a group has a line of their own. */
+export function setForEach(lists: readonly (readonly Override[])[]): string[] {
+  const targets = lists.map((list) => list.map(({ target }) => target));
+  return targets.flat().filter((target) => targets.every((own) => own.includes(target)));
+}
+
+/** Returns the group's lines that a member's own don't replace. */
+export function besides(own: readonly Override[], shared: readonly Override[]): Override[] {
+  return shared.filter(({ target }) => own.every((one) => one.target !== target));
+}
+
+/** Tells the teacher what one member gets. */
+export function noteOnMember(row: SubmissionResult): string {
+  const who = row.students?.[0]?.name ?? row.students?.[0]?.id ?? row.name;
+  if (row.status !== 'graded') return `The grade of ${who} is held.`;
+  const points = formatArithmetic(row.points, adjustmentsOf(row)) || shortPoints(row.points);
+  return `${who} gets ${points} points.`;
 }

@@ -10,12 +10,11 @@ import { daysLeft, isSamePerson } from '../config/term-days.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
 import { answerDoubts, type Accepted } from './accept.ts';
 import { applyCeiling } from './apply-ceiling.ts';
-import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
 import { overridesOf } from './check-lists.ts';
 import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from '../time/late.ts';
 import { deductionsOf } from './deductions.ts';
 import { doubtsOnManualPoints, withManualPoints } from './manual-points.ts';
-import { divideOverrides } from './members.ts';
+import { besides, divideOverrides, noteOnMember, setForEach } from './members.ts';
 import { needOf, spendDays, type Need } from '../time/term-needs.ts';
 import { keysOfRow } from '../class/row-names.ts';
 import { inPoints, isManual, isSuperseded, worthOf } from './override-worth.ts';
@@ -114,23 +113,6 @@ export function settle(
     return { ...row, students: [student] };
   });
   return { ...group, notes: [...(group.notes ?? []), ...members.map(noteOnMember)], members };
-}
-
-/** Lists the targets for which every member of a group has a line of their own. */
-function setForEach(lists: readonly (readonly Override[])[]): string[] {
-  const targets = lists.map((list) => list.map(({ target }) => target));
-  return targets.flat().filter((target) => targets.every((own) => own.includes(target)));
-}
-
-function besides(own: readonly Override[], shared: readonly Override[]): Override[] {
-  return shared.filter(({ target }) => own.every((one) => one.target !== target));
-}
-
-function noteOnMember(row: SubmissionResult): string {
-  const who = row.students?.[0]?.name ?? row.students?.[0]?.id ?? row.name;
-  if (row.status !== 'graded') return `The grade of ${who} is held.`;
-  const points = formatArithmetic(row.points, adjustmentsOf(row)) || shortPoints(row.points);
-  return `${who} gets ${points} points.`;
 }
 
 /** What may differ between the members of a group. */
@@ -345,14 +327,11 @@ class Settlement {
         ? {}
         : { override: { earned: roundPoints(lab.points), reason, ...(note !== '' && { note }) } }),
     });
-    const { overrides, setApart } = this.#share;
     const settled = withManualPoints(capped, {
       items: plan?.manual ?? [],
-      overrides,
-      setElsewhere: [...overrides.map(({ target }) => target), ...setApart],
-      exportName: this.#handin.exportName,
+      share: this.#share,
+      handin: this.#handin,
       earlier: this.#earlier,
-      isClass: this.#handin.isClass,
     });
     const whole = this.#overrideOf(lab.lab);
     if (whole === undefined) return settled;
