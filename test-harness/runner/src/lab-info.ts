@@ -59,6 +59,8 @@ export interface CourseTerms {
   readonly otherSuites: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** The points of the tests that only the grader has. */
   readonly hiddenPoints: number;
+  /** The points that a person gives on top of the tests, such as for style. */
+  readonly manualPoints?: number;
   readonly due?: string;
   /** Sentences that follow a score. */
   readonly summary: readonly string[];

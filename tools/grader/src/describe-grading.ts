@@ -1,7 +1,7 @@
-import { lockstepVersion, nodeMajor, roundPoints, sum, testsOf } from '@lockstep/runs';
+import { lockstepVersion, nodeMajor, roundPoints } from '@lockstep/runs';
 import { textOfPolicy } from './time/late.ts';
 import type { Grading } from './config/grading.ts';
-import type { LabPlan } from './config/plan.ts';
+import { maximumOf, type LabPlan } from './config/plan.ts';
 import { RESULTS_VERSION, type Results } from './formats/results.ts';
 import { releaseNumberOf } from './migrations/terms.ts';
 
@@ -39,7 +39,7 @@ function describeLab(plan: LabPlan, grading: Grading): Results['labs'][number] {
     id: lab.id,
     title: lab.title,
     contract: lab.contract,
-    possible: roundPoints(sum(testsOf(lab).map(({ points }) => points))),
+    possible: roundPoints(maximumOf(plan)),
     tests: describeTests(plan, grading.seeds),
     ...(safetyCeiling === undefined ? {} : { safetyCeiling }),
     ...(raceCeiling === undefined ? {} : { raceCeiling }),

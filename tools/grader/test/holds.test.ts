@@ -36,8 +36,14 @@ interface Trouble {
   readonly gets: number;
 }
 
-/** Only a class in Go, old results or a whole term show these, so they have tests of their own. */
-type Elsewhere = 'same-uploads' | 'no-tests' | 'unused-override' | 'needs-review' | 'term-days';
+/** Only Go, old results, a whole term or `manual` show these, so they have tests of their own. */
+type Elsewhere =
+  | 'manual-points'
+  | 'same-uploads'
+  | 'no-tests'
+  | 'unused-override'
+  | 'needs-review'
+  | 'term-days';
 
 let downloadAgain: () => void;
 

@@ -25,8 +25,14 @@ export function summarize({
   assignment = '',
   points,
   hiddenPoints,
+  manualPoints = 0,
   due = '',
 }: CourseTerms): AssignmentSummary {
   const parts = [...new Set(Object.keys(points).map(partOfTest))];
-  return { name: assignment, parts, points: formatPoints(sum(Object.values(points)) + hiddenPoints), due };
+  return {
+    name: assignment,
+    parts,
+    points: formatPoints(sum(Object.values(points)) + hiddenPoints + manualPoints),
+    due,
+  };
 }

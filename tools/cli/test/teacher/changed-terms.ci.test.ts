@@ -43,6 +43,7 @@ const SETTINGS: Record<keyof Terms, readonly [path: string, ...values: unknown[]
   points: ['assignments.jobs.points.mapreduce/A/*', 1, 2, 3],
   goPoints: ['assignments.jobs.points.mapreduce/B/late-map', 1, 7, 9],
   hiddenPoints: ['assignments.jobs.search.points', 0, 2, 5],
+  manual: ['assignments.jobs.manual.style', undefined, 3, 5],
   award: ['assignments.jobs.award', [], ['mapreduce/A/*']],
   credit: ['credit', 'all-seeds', 'share', 'share-confident'],
   seeds: ['seeds', 1, 2],

@@ -34,13 +34,15 @@ function lostOverrides(row: SubmissionResult, overrides: readonly Override[]): s
   if (row.holds?.some(({ reason }) => reason.includes('override')) === true) return [];
   const scores = [
     { ...row, id: 'total' },
-    ...row.labs.flatMap((lab) => [{ ...lab, id: lab.lab }, ...lab.tests]),
+    ...row.labs.flatMap((lab) => [{ ...lab, id: lab.lab }, ...lab.tests, ...(lab.manual ?? [])]),
   ];
+  const items = row.labs.flatMap(({ manual = [] }) => manual).map(({ id }) => id);
+  const ofTests = overrides.filter(({ target }) => !items.includes(target));
   return scores.flatMap(({ id, override, points }) => {
     if (override === undefined) return [];
     const own = overrides.filter(({ target }) => target === id);
     // If no test could run, their overrides are recorded with the lab.
-    if (own.length === 0 && overrides.some(({ target }) => target.startsWith(`${id}/`))) return [];
+    if (own.length === 0 && ofTests.some(({ target }) => target.startsWith(`${id}/`))) return [];
     const isKept = own.some(
       (one) => one.outOf !== undefined || shortPoints(one.points) === shortPoints(points),
     );

@@ -5,6 +5,7 @@ import { readClassLists, type ClassLists } from './class-lists.ts';
 import { acceptancesIn, type Grading } from './grading.ts';
 import { findLeavers, withoutSubmissions, type LeaversInput } from './leavers.ts';
 import { doubtsOnLists, type UsedList } from './list-doubts.ts';
+import { manualIdsIn } from './manual-items.ts';
 import { readOverrides } from './overrides.ts';
 import type { ReadConfig } from './read.ts';
 import { findInRoster, type Roster } from './roster.ts';
@@ -75,6 +76,7 @@ function readLists(read: ReadConfig, labs: readonly LabInfo[], leavers: Roster):
   const overrides = readOverrides(file, config.encoding, {
     roster: ofClass.roster,
     id: config.roster?.columns?.id,
+    items: manualIdsIn(config),
     check: (table, targets, columns = []) => {
       const isForOneAssignment = assignment === undefined ? targets.includes('total') : targets.length > 0;
       lists.push({ file, table, kind: 'overrides', columns, isForOneAssignment });

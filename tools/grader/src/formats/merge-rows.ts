@@ -1,4 +1,5 @@
 import { byName } from '@lockstep/runs';
+import { isDeepStrictEqual } from 'node:util';
 import type { Results, SubmissionResult } from './results.ts';
 
 /* Merges a regrade of some students into their class's results. */
@@ -32,6 +33,12 @@ export function differenceOf(before: ResultsHeader, now: ResultsHeader): string 
     )
   )
     return 'were graded with another due date or late penalty';
+  if (
+    before.labs.some(
+      ({ terms }, i) => !isDeepStrictEqual(terms.manual ?? {}, now.labs[i]?.terms.manual ?? {}),
+    )
+  )
+    return 'were graded with other items under "manual"';
   // Results of a single submission get the installed version's defaults.
   const hasOtherSeeds = before.labs.some(
     ({ terms, replacesUnfairSeeds }, i) =>

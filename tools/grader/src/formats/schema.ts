@@ -83,6 +83,13 @@ const labConfig = z.strictObject({
     .exactOptional()
     .describe('Tests whose points go to everyone whose code builds: ids, or patterns with `*`.'),
   points: z.record(z.string(), amount).exactOptional().describe(`A test's points, ${pattern}.`),
+  manual: z
+    .record(z.string(), amount.positive())
+    .exactOptional()
+    .describe(
+      'Items that a person grades, such as `style`, with their maximum. They come on top of the tests, and ' +
+        '`overrides` gives their points.',
+    ),
   seeds: z.record(z.string(), countOf).exactOptional().describe(`A test's number of seeds, ${pattern}.`),
   suites: z
     .array(z.string())

@@ -145,7 +145,6 @@ function termsOfLab(
     );
   const tests = testsOf(plan.lab);
   const hiddenPoints = tests.reduce((sum, { id, points }) => sum + (isPrivate(id) ? points : 0), 0);
-  const total = tests.reduce((sum, { points }) => sum + points, 0);
   const hiddenByPart = plan.lab.parts.flatMap(({ id, tests: own }) => {
     const hidden = own.filter((test) => isPrivate(test.id));
     return hidden.length === 0 ? [] : [[id, hidden.reduce((sum, { points }) => sum + points, 0)] as const];
@@ -158,6 +157,14 @@ function termsOfLab(
   const { lostRuns, lostTests } = grading.limits;
   const record = grading.terms[plan.lab.id];
   const due = record?.due ?? undefined;
+  const manual = Object.entries(record?.manual ?? {});
+  const manualPoints = manual.reduce((sum, [, points]) => sum + points, 0);
+  const total = tests.reduce((sum, { points }) => sum + points, manualPoints);
+  const onTop = manual.map(
+    ([name, points]) =>
+      `Up to ${formatPoints(points)} points for ${name} come on top of the tests. Your teacher gives them.`,
+  );
+  const hasCeiling = (plan.safetyCeiling ?? plan.raceCeiling) !== undefined;
   return {
     ...(record && { record }),
     deductions: plan.catalogue.deductions,
@@ -166,13 +173,16 @@ function termsOfLab(
       others.map((parts) => [suiteKey(parts), pointsIn(plan.choose?.(parts) ?? parts)]),
     ),
     hiddenPoints,
+    ...(manualPoints > 0 && { manualPoints }),
     ...(due === undefined ? {} : { due }),
     ...(assignment !== undefined && { assignment }),
     ...(plan.lab.standIns && { standIns: plan.lab.standIns }),
-    summary: summaryOf(assignment, total, hiddenPoints, due),
+    summary: [...summaryOf(assignment, total, hiddenPoints, due), ...onTop],
     rules: [
       ...lateRules(plan, grading),
       ...scoringRules(plan, grading),
+      ...onTop,
+      ...(hasCeiling && manualPoints > 0 ? ["A ceiling applies only to the tests' points."] : []),
       ...describeAwarded(awarded),
       ...noteOnMoved(plan),
     ],

@@ -110,8 +110,10 @@ function linesOf(io: Io, submission: SubmissionResult, room: number): Line[] {
     const hasPoints = isAlone ? status === 'graded' : own.length === 0 && hasScore(lab);
     const adjustments = isAlone ? adjustmentsOf(submission) : adjustmentsOfLab(lab);
     const score = isAlone ? submission : lab;
+    // A whole class may be waiting for a person's points, and the list of held grades has said so.
+    const doubt = own.find(({ reason }) => reason !== 'manual-points');
     const what =
-      lab.reason === undefined && own[0] !== undefined ? said(io, own[0].text) : whatHappened(io, lab);
+      lab.reason === undefined && doubt !== undefined ? said(io, doubt.text) : whatHappened(io, lab);
     const reasons = why(score.points, hasPoints ? adjustments : [], what);
     return { lab: lab.lab, cells: [pointsOf(io, hasPoints, score), testsOf(io, lab), reasons] };
   });
