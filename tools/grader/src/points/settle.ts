@@ -10,14 +10,14 @@ import { daysLeft, isSamePerson } from '../config/term-days.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
 import { answerDoubts, type Accepted } from './accept.ts';
 import { applyCeiling } from './apply-ceiling.ts';
-import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
 import { overridesOf } from './check-lists.ts';
 import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from '../time/late.ts';
 import { deductionsOf } from './deductions.ts';
-import { divideOverrides } from './members.ts';
+import { doubtsOnManualPoints, withManualPoints } from './manual-points.ts';
+import { besides, divideOverrides, noteOnMember, setForEach } from './members.ts';
 import { needOf, spendDays, type Need } from '../time/term-needs.ts';
 import { keysOfRow } from '../class/row-names.ts';
-import { inPoints, isSuperseded, worthOf } from './override-worth.ts';
+import { inPoints, isManual, isSuperseded, worthOf } from './override-worth.ts';
 import { misfitOverrides, outdatedOverrides, unansweredBy, unscopedOverrides } from './override-doubts.ts';
 import { doubtOnDownload, doubtOnEarlyDownload, doubtsOnBrokenUpload } from './download-doubts.ts';
 import { doubtOnMissing } from './missing-work.ts';
@@ -62,8 +62,8 @@ export interface HandedIn extends Pick<
 }
 
 /**
- * Adjusts the suite's points in this order: test overrides, deductions, the ceiling, lab overrides, lateness, and
- * an override of the total. It then holds the grade if a doubt remains.
+ * Adjusts the suite's points in this order: test overrides, deductions, the ceiling, the points that a person gives,
+ * lab overrides, lateness, and an override of the total. It then holds the grade if a doubt remains.
  */
 export function settle(
   result: SubmissionResult,
@@ -85,6 +85,7 @@ export function settle(
       overrides: overrides.filter(applies),
       termDays,
       students,
+      setApart: students.length > 1 ? setForEach([...own.values()]) : [],
       unscoped: unscopedOverrides(
         identity,
         shared.filter((one) => overrides.includes(one) && applies(one)),
@@ -115,23 +116,14 @@ export function settle(
   return { ...group, notes: [...(group.notes ?? []), ...members.map(noteOnMember)], members };
 }
 
-function besides(own: readonly Override[], shared: readonly Override[]): Override[] {
-  return shared.filter(({ target }) => own.every((one) => one.target !== target));
-}
-
-function noteOnMember(row: SubmissionResult): string {
-  const who = row.students?.[0]?.name ?? row.students?.[0]?.id ?? row.name;
-  if (row.status !== 'graded') return `The grade of ${who} is held.`;
-  const points = formatArithmetic(row.points, adjustmentsOf(row)) || shortPoints(row.points);
-  return `${who} gets ${points} points.`;
-}
-
 /** What may differ between the members of a group. */
 interface Share {
   readonly overrides: readonly Override[];
   /** The term's late days that are left before this assignment. */
   readonly termDays: number;
   readonly students: readonly Person[];
+  /** The targets that each member has their own points for, so that the group's row needs none. */
+  readonly setApart: readonly string[];
   /** Doubts on whether the group's overrides apply to these students. */
   readonly unscoped: readonly Hold[];
 }
@@ -244,6 +236,9 @@ class Settlement {
     return [
       ...(total === undefined ? ofWork : unansweredBy(total, ofWork)),
       ...this.#share.unscoped,
+      ...row.labs
+        .filter(({ lab }) => total === undefined && this.#overrideOf(lab) === undefined)
+        .flatMap((lab) => doubtsOnManualPoints(lab, row.exportName, isClass)),
       ...outdatedOverrides(total === undefined ? standings : [total]),
     ];
   }
@@ -313,17 +308,18 @@ class Settlement {
   #settleLab(lab: LabResult): LabResult {
     const exact = lab.tests.map((test) => this.#settleTest(test, lab));
     const tests = exact.map(roundTest);
+    const { plans } = this.#grading;
     // If the code couldn't run, there are no test rows, so add the points of overridden tests here.
     const given = this.#share.overrides.filter(
-      ({ target }) => tests.length === 0 && target.startsWith(`${lab.lab}/`),
+      ({ target }) => tests.length === 0 && target.startsWith(`${lab.lab}/`) && !isManual(plans, target),
     );
     const earned = roundPoints(sum([...exact, ...given].map(({ points }) => points)));
     const leftOut = sum(exact.map((test, i) => test.possible - (lab.tests[i]?.possible ?? 0)));
     const reason = given.map((one) => `${one.target}: ${one.reason}`).join('; ');
     const note = given.flatMap((one) => one.note ?? []).join(' ');
-    const plan = this.#grading.plans.find((one) => one.lab.id === lab.lab);
+    const plan = plans.find((one) => one.lab.id === lab.lab);
     const deductions = deductionsOf(plan, exact);
-    const settled = applyCeiling({
+    const capped = applyCeiling({
       ...lab,
       tests,
       possible: roundPoints(lab.possible + leftOut),
@@ -333,13 +329,19 @@ class Settlement {
         ? {}
         : { override: { earned: roundPoints(lab.points), reason, ...(note !== '' && { note }) } }),
     });
+    const settled = withManualPoints(capped, {
+      items: plan?.manual ?? [],
+      share: this.#share,
+      handin: this.#handin,
+      earlier: this.#earlier,
+    });
     const whole = this.#overrideOf(lab.lab);
     if (whole === undefined) return settled;
     const { ceiling: _, deductions: __, ...uncapped } = settled;
     const override = recordOf(whole, settled.points);
     return {
       ...uncapped,
-      possible: roundPoints(worthOf(this.#grading.plans, lab.lab)),
+      possible: roundPoints(worthOf(plans, lab.lab)),
       points: whole.points,
       override,
     };
