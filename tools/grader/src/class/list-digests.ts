@@ -3,6 +3,7 @@
  * One digest for the whole class wouldn't do, because a regrade may update only some rows.
  */
 import type { Grading } from '../config/grading.ts';
+import { extensionOf } from '../config/roster.ts';
 import type { SubmissionResult } from '../formats/results.ts';
 import { digest } from '../formats/digest.ts';
 import { plainKey } from '../formats/tables.ts';
@@ -39,12 +40,18 @@ function ownKeys(row: SubmissionResult, { roster }: Lists): string[] {
 /** Digests the lines that affect a row's points. It leaves out a gradebook's scores, which change every week. */
 export function listDigests(row: SubmissionResult, lists: Lists, keys?: string[]): Digests {
   const { entries, extra, overrides, accept } = linesAbout(row, lists, keys);
-  const lines = entries.map(({ handedIn, extraDays, extendedTo, group }) => ({
-    handedIn,
-    extraDays,
-    extendedTo,
-    group,
-  }));
+  const lines = entries.map(
+    ({ handedIn, extraDays, extendedTo, group, standingDays, sectionDues, lateness }) => ({
+      handedIn,
+      extraDays,
+      extendedTo,
+      group,
+      standingDays,
+      sectionDues: sectionDues?.map(extensionOf).sort(),
+      // Only on Canvas can a teacher change the lateness without changing a time.
+      lateness: lateness?.platform === 'Canvas' ? lateness.text : undefined,
+    }),
+  );
   return { overrides: digestOf([...overrides, ...accept]), roster: digestOf([...lines, ...extra]) };
 }
 

@@ -1,29 +1,14 @@
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { knownPersonOf, personFinder } from './find-people.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { UsedList } from './list-doubts.ts';
-import {
-  extensionOf,
-  findInRoster,
-  ownHeader,
-  parseRoster,
-  readRosterTable,
-  sameStudent,
-  withList,
-  type Roster,
-  type RosterEntry,
-} from './roster.ts';
+import { isDated, openLists, parseList, readSectionLists } from './list-files.ts';
+import { extensionOf, findInRoster, sameStudent, withList, type Roster, type RosterEntry } from './roster.ts';
 import { GITHUB, headerFor, REPOSITORY, STATUS, SUBMISSION_TAG } from './roster-columns.ts';
+import { withSections } from './sections.ts';
 import { isFromPlatform } from './unused-columns.ts';
 import { worksheetLayout } from '../formats/moodle-worksheet.ts';
-import type { GradingConfig, RosterColumns } from '../formats/schema.ts';
+import type { GradingConfig } from '../formats/schema.ts';
 import { plainHeader, plainKey, type Table } from '../formats/tables.ts';
-
-interface List {
-  readonly file: string;
-  readonly table: Table;
-}
 
 /** A class, combined from all of its lists. */
 export interface ClassLists {
@@ -41,56 +26,40 @@ export interface ClassLists {
 /**
  * Reads all lists under `roster` in `grading.yaml`, and combines them. Throws {@link BadGrading}.
  *
- * @param shared how many of the lists serve all assignments of a term.
+ * @param shared in a term, how many of the lists serve all assignments.
  * @param leavers students who count as if the first list still had them.
  */
 export function readClassLists(
-  { roster: config, encoding }: GradingConfig,
+  config: GradingConfig,
   folder: string,
-  shared = 0,
+  shared?: number,
   leavers: Roster = [],
 ): ClassLists {
-  if (config === undefined)
-    return { roster: [], lists: [], notes: [], doubts: [], strangers: [], unknownMembers: [] };
-  const { columns = {} } = config;
-  const names = [config.file].flat();
-  const lists = [...names, ...(config.groups === undefined ? [] : [config.groups])].map((name): List => {
-    const file = resolve(folder, name);
-    if (names.indexOf(name) >= Math.max(1, shared) && !existsSync(file))
-      throw new BadGrading(
-        `There is no file ${file}. A new list of times and extensions begins with "id,handed in,extra days".`,
-      );
-    return { file, table: readRosterTable(file, columns, encoding) };
-  });
-  refuseUnknownColumns(lists, columns);
+  const { columns = {} } = config.roster ?? {};
+  const files = openLists(config, folder, shared);
   let roster: Roster = [];
   const notes: string[] = [];
   const doubts: string[] = [];
   const used: UsedList[] = [];
   const typed: RosterEntry[] = [];
   const unknownMembers: string[] = [];
-  for (const [i, { file, table }] of lists.entries()) {
-    const list = parseRoster(file, table, columns, i === 0);
+  for (const [i, opened] of files.students.entries()) {
+    const { file, table, isClass } = opened;
+    const list = parseList(opened, columns, i === 0);
     notes.push(...list.notes);
     doubts.push(...list.doubts);
-    const dated = list.roster.find((entry) => (extensionOf(entry) ?? entry.handedIn) !== undefined);
-    if (i < shared && dated !== undefined) throw sharedTimeError({ file, table }, dated);
-    const onlyIn = isSupplement(table, lists[0]?.table) ? 'supplement' : 'class list';
-    const isTyped = onlyIn === 'supplement' && !isFromPlatform(table);
+    const dated = list.roster.find(isDated);
+    const isAdded = table !== undefined && i > 0 && isSupplement(table, files.students[0]?.table);
+    const onlyIn = isAdded ? 'supplement' : 'class list';
+    const isTyped = isAdded && !isFromPlatform(table);
     // A list that adds nothing was named for a column that we don't know.
     const isForGrader = isTyped && (dated !== undefined || !list.roster.some((line) => addsTo(roster, line)));
-    used.push({
-      file,
-      table,
-      kind: isForGrader ? 'exceptions' : 'class',
-      columns: list.columns,
-      isForOneAssignment: dated !== undefined,
-    });
+    const kind = isForGrader ? 'exceptions' : 'class';
+    used.push({ file, table, kind, columns: list.columns, isForOneAssignment: dated !== undefined });
     if (i === 0) {
       roster = [...list.roster, ...leavers];
       continue;
     }
-    const isClass = i < names.length;
     const lines = isClass && onlyIn === 'class list' ? withEarlierIds(list.roster, roster) : list.roster;
     notes.push(...compare(file, roster, lines));
     doubts.push(...doubtsOnReplaced(typed, lines, roster));
@@ -99,30 +68,27 @@ export function readClassLists(
     if (!isClass) unknownMembers.push(...unknown.map(({ id }) => id));
     if (isClass) notes.push(...noteOnAdded(file, unknown, onlyIn === 'supplement'));
     else for (const line of unknown) doubts.push(...doubtOnMember(line, roster));
-    roster = withList(
-      roster,
-      lines.map((entry) => ({ ...entry, onlyIn })),
-      isClass,
+    // Canvas's group set repeats each student's sections, but teachers download it only once.
+    const own = lines.map(
+      ({ sections, ...line }) => ({ ...line, ...(isClass && sections && { sections }), onlyIn }) as const,
     );
+    roster = withList(roster, own, isClass);
   }
-  const strangers = roster
-    .filter((one) => one.onlyIn === 'supplement' && isException(one))
-    .map(({ id }) => id);
-  return { roster, lists: used, notes, doubts, strangers, unknownMembers };
-}
-
-function sharedTimeError({ file, table }: List, { place }: RosterEntry): BadGrading {
-  return new BadGrading(
-    worksheetLayout(table) === undefined
-      ? `${place}: this time or extension would apply to every assignment. Move it to a list under the ` +
-          `assignment's own "roster".`
-      : `${file} is the worksheet of one assignment. Name it under that assignment's own "roster" instead.`,
-  );
+  const sections = readSectionLists(files.sections, columns);
+  const whole = withSections(roster, sections.lines);
+  return {
+    roster: whole.roster,
+    lists: [...used, ...sections.lists],
+    notes,
+    doubts: [...doubts, ...whole.doubts],
+    strangers: roster.filter((one) => one.onlyIn === 'supplement' && isException(one)).map(({ id }) => id),
+    unknownMembers,
+  };
 }
 
 /** True if a line gives a time, an extension or a group. */
-function isException(line: RosterEntry): boolean {
-  return (extensionOf(line) ?? line.handedIn ?? line.group) !== undefined;
+export function isException(line: RosterEntry): boolean {
+  return isDated(line) || (line.standingDays ?? line.group) !== undefined;
 }
 
 /** True if a line gives the class a student, an id or a group. */
@@ -139,18 +105,6 @@ function withEarlierIds(list: Roster, roster: Roster): Roster {
     const own = sameStudent(roster, line) ?? find(knownPersonOf(line));
     return own === undefined ? line : { ...line, keys: new Set([...line.keys, plainKey(own.id)]) };
   });
-}
-
-function refuseUnknownColumns(lists: readonly List[], columns: RosterColumns): void {
-  const unknown = Object.values(columns)
-    .flat()
-    .find((own) => lists.every(({ table }) => ownHeader(table.headers, own) === undefined));
-  if (unknown === undefined) return;
-  throw new BadGrading(
-    lists
-      .map(({ file, table }) => `${file} has no column "${unknown}"; it has ${table.headers.join(', ')}.`)
-      .join(' '),
-  );
 }
 
 /** True for a list that the teacher typed, rather than a platform's export or the list of another section. */

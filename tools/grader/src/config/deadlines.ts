@@ -9,8 +9,10 @@ import { extensionOf, type Roster } from './roster.ts';
 export function doubtsOnDeadlines(roster: Roster, policies: readonly LatePolicy[]): string[] {
   // Only a platform's list has a status. Moodle's has a due date for everyone, whatever the settings say.
   const extended = roster.filter((entry) => entry.status === undefined && extensionOf(entry) !== undefined);
+  const sections = [...new Set(roster.flatMap(({ sectionDues = [] }) => sectionDues))];
+  const standing = roster.filter(({ standingDays }) => standingDays !== undefined);
   if (policies.length === 0)
-    return extended
+    return [...extended, ...standing, ...sections.map(({ section, place }) => ({ id: section, place }))]
       .slice(0, 1)
       .map(
         ({ id, place }) =>
@@ -31,6 +33,13 @@ export function doubtsOnDeadlines(roster: Roster, policies: readonly LatePolicy[
       .map(
         ({ id, extendedTo, place }) =>
           `${place}: the extension of ${id} ends before the due date (${extendedTo}). Correct or remove it.`,
+      ),
+    ...sections
+      .filter((line) => endsBeforeDue(line, policies))
+      .map(
+        ({ section, extendedTo, place }) =>
+          `${place}: the section "${section}" is due before the class (${extendedTo}). Correct the line, or set ` +
+          `"due" in grading.yaml to the earliest section's date.`,
       ),
   ];
 }

@@ -7,7 +7,8 @@ import { meantColumns } from './unused-columns.ts';
 /** A list, and how the grader reads it. */
 export interface UsedList {
   readonly file: string;
-  readonly table: Table;
+  /** Canvas's JSON has no columns. */
+  readonly table: Table | undefined;
   /** `exceptions` are times or extensions that the teacher typed. */
   readonly kind: 'class' | 'exceptions' | 'overrides';
   /** The headers of the columns that the grader reads. */
@@ -26,7 +27,9 @@ export function doubtsOnLists(read: ReadConfig, lists: readonly UsedList[]): str
 
 function doubtOnColumns(lists: readonly UsedList[], ignored: readonly string[]): string[] {
   const unread = lists.flatMap(({ file, table, kind, columns }) =>
-    meantColumns(table, [...columns, ...ignored], kind !== 'class').map((title) => ({ file, kind, title })),
+    (table === undefined ? [] : meantColumns(table, [...columns, ...ignored], kind !== 'class')).map(
+      (title) => ({ file, kind, title }),
+    ),
   );
   if (unread.length === 0) return [];
   const lines = unread.map(({ file, title }) => `${file}: the grader doesn't read the column "${title}".`);

@@ -36,6 +36,9 @@ export const EXTRA_DAYS = headers(`
 export const EXTENDED_TO = headers('extended due date, extended to, extended until, new due date');
 /** Moodle writes each student's own due date here, if the assignment has user or group overrides. */
 export const DUE_DATE = headers('due date, deadline, fälligkeitsdatum, date limite, 截止日期, 到期日期');
+/** The extra days that a student has for every assignment. */
+export const STANDING = headers('standing days, standing extra days, standing extension');
+export const SECTION = headers('section, sections, section name');
 export const GROUP = headers(`
   group, group name, team, team name, groups, gruppe, grupo, groupe, grup, gruppo, groep, grupp
 `);
@@ -65,6 +68,8 @@ export const ROSTER_HEADERS = [
   EXTRA_DAYS,
   EXTENDED_TO,
   DUE_DATE,
+  STANDING,
+  SECTION,
   GROUP,
   ROLE,
   STATUS,

@@ -1,4 +1,4 @@
-import type { RosterEntry } from '../formats/roster-entry.ts';
+import type { Extension, RosterEntry } from '../formats/roster-entry.ts';
 import { parseMoment, withPlainDates } from '../time/moments.ts';
 import { participantNumber, worksheetLayout } from '../formats/moodle-worksheet.ts';
 import {
@@ -103,7 +103,10 @@ export function parseRoster(
 }
 
 /** Resolves ambiguous dates, using the other dates in the same column. */
-function withResolvedDates(rows: readonly TableRow[], columns: readonly (string | undefined)[]): TableRow[] {
+export function withResolvedDates(
+  rows: readonly TableRow[],
+  columns: readonly (string | undefined)[],
+): TableRow[] {
   const resolved = columns
     .filter((header) => header !== undefined)
     .map((header) => [header, withPlainDates(rows.map((row) => cell(row, header)))] as const);
@@ -123,6 +126,8 @@ interface Places {
   readonly extraDays: string | undefined;
   readonly extendedTo: string | undefined;
   readonly dueDate: string | undefined;
+  readonly standingDays: string | undefined;
+  readonly section: string | undefined;
   readonly group: string | undefined;
   readonly role: string | undefined;
   readonly status: string | undefined;
@@ -166,6 +171,8 @@ function placesIn(file: string, table: Table, columns: RosterColumns, isFirst: b
     extraDays: find(usual.EXTRA_DAYS, columns.extraDays),
     extendedTo: ownHeader(headers, columns.extraDays) === undefined ? find(usual.EXTENDED_TO) : undefined,
     dueDate: find(usual.DUE_DATE) ?? sheet?.dueDate,
+    standingDays: find(usual.STANDING),
+    section: find(usual.SECTION),
     group: find(usual.GROUP, columns.group),
     role: find(usual.ROLE),
     status: find(usual.STATUS) ?? sheet?.status ?? statusAmong(sheet?.unclear ?? [], table),
@@ -194,7 +201,7 @@ export function ownHeader(headers: readonly string[], own: RosterColumns['id'] =
 function refuseNameless(where: string, row: TableRow, name: string, at: Places): void {
   if (SUM.test(name) || STAFF.test(cell(row, at.role)) || at.keys.some((key) => cell(row, key) !== ''))
     return;
-  const value = [at.extraDays, at.extendedTo, at.handedIn]
+  const value = [at.extraDays, at.extendedTo, at.handedIn, at.standingDays]
     .map((header) => cell(row, header))
     .find((text) => /[1-9]/.test(text));
   // A line that has only a number of days is the sum of its column.
@@ -273,12 +280,26 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
         .filter((key) => key !== ''),
     ),
     ...extension,
+    ...forTheTerm(where, row, at),
     ...(group === '' || NO_GROUP.test(group) ? {} : { group }),
     ...(github === '' ? {} : { github: github.toLowerCase() }),
     ...(submissionTag.startsWith(TYPED_SCORE) ? { hasTypedScore: true } : submitted),
     place: where,
     rows: [index],
   };
+}
+
+function forTheTerm(
+  where: string,
+  row: TableRow,
+  at: Places,
+): Pick<RosterEntry, 'standingDays' | 'sections'> {
+  const [text, section] = [cell(row, at.standingDays), cell(row, at.section)];
+  const days = daysIn(text) ?? -1;
+  // A spreadsheet keeps a date as a large number.
+  if (days < 0 || days >= 1000)
+    throw new BadGrading(`${where}: "${text}" isn't a number of extra days.${adviceOnAmount(text)}`);
+  return { ...(days > 0 && { standingDays: days }), ...(section !== '' && { sections: [section] }) };
 }
 
 function listedIdIn(place: string, row: TableRow, at: Places): Pick<RosterEntry, 'listedId'> {
@@ -319,10 +340,11 @@ const NO_GROUP = /^(not a member of any group|member of more than one group)/i;
 /** Placeholders for "no time", such as the dash that platforms write. */
 const NO_TIME = /^(?:[-–—]|no|none|n\/a)?$/i;
 
-function timesOf(
+/** Reads a line's submission time and extension. Throws {@link BadGrading}. */
+export function timesOf(
   where: string,
   row: TableRow,
-  at: Places,
+  at: Partial<Places>,
 ): Pick<RosterEntry, 'handedIn' | 'extraDays' | 'extendedTo'> {
   const [handedIn, days] = [cell(row, at.handedIn), cell(row, at.extraDays)];
   const extra = daysIn(days) === 0 ? cell(row, at.extendedTo) : days;
@@ -377,8 +399,10 @@ function merged(where: string, one: RosterEntry, other: RosterEntry): RosterEntr
     .filter((time) => time !== undefined)
     .sort()
     .at(-1);
+  const sections = [one.sections ?? [], other.sections ?? []].flat();
   return {
     ...rest,
+    ...(sections.length > 0 && { sections }),
     ...(pushedAt === undefined ? {} : { pushedAt }),
     ...(extraDays === undefined ? {} : { extraDays }),
     ...(extendedTo === undefined ? {} : { extendedTo }),
@@ -387,12 +411,12 @@ function merged(where: string, one: RosterEntry, other: RosterEntry): RosterEntr
   };
 }
 
-/** A student's extension as the list has it, if any. */
-export function extensionOf({ extraDays, extendedTo }: RosterEntry): string | undefined {
+/** An extension as the list has it, if any. */
+export function extensionOf({ extraDays, extendedTo }: Extension): string | undefined {
   return extendedTo ?? extraDays?.toString();
 }
 
-function differ(one: string | undefined, other: string | undefined): boolean {
+function differ(one: unknown, other: unknown): boolean {
   return one !== undefined && other !== undefined && one !== other;
 }
 
@@ -404,10 +428,15 @@ function noteOnTwoTimes(where: string, one: RosterEntry, other: RosterEntry): st
 
 /** A second extension may replace the first or add to it, and only the teacher knows which. */
 function conflicts(where: string, one: RosterEntry, other: RosterEntry): string[] {
-  const [first, second] = [extensionOf(one), extensionOf(other)];
-  const doubts: string[] = [];
-  if (differ(first, second))
-    doubts.push(`${where}: ${one.id} has two extensions (${first}, then ${second}). Keep only one.`);
+  const doubts = [
+    [extensionOf(one), extensionOf(other)],
+    [one.standingDays, other.standingDays],
+  ]
+    .filter(([first, second]) => differ(first, second))
+    .map(
+      ([first, second]) =>
+        `${where}: ${one.id} has two extensions (${first}, then ${second}). Keep only one.`,
+    );
   if (differ(one.group, other.group))
     doubts.push(`${where}: ${one.id} is in two groups (${one.group} and ${other.group}). Keep only one.`);
   return doubts;
@@ -440,11 +469,9 @@ export function withList(roster: Roster, list: Roster, isClass: boolean): Roster
 }
 
 /** Finds the student of another list's line by id or email, because two students may share a name. */
-export function sameStudent(roster: Roster, { name = '', keys }: RosterEntry): RosterEntry | undefined {
-  return findInRoster(
-    roster,
-    [...keys].filter((key) => key !== plainKey(name)),
-  );
+export function sameStudent(roster: Roster, { id, name = '', keys }: RosterEntry): RosterEntry | undefined {
+  const ids = [...keys].filter((key) => key !== plainKey(name) || key === plainKey(id));
+  return findInRoster(roster, ids);
 }
 
 function cell(row: TableRow, header: string | undefined): string {

@@ -2,6 +2,7 @@
 import { tokensOf, withoutZeros } from '@lockstep/runs';
 import { dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { BadGrading } from '../formats/bad-grading.ts';
+import { isCanvasSubmissions } from '../formats/canvas-submissions.ts';
 import type { Table } from '../formats/tables.ts';
 import { filesIn } from './files-in.ts';
 import { namedLists, otherSettings } from './other-settings.ts';
@@ -9,6 +10,7 @@ import { hasOverrides } from './overrides.ts';
 import type { ReadConfig } from './read.ts';
 import { readRosterTable } from './roster.ts';
 import * as usual from './roster-columns.ts';
+import { listsSections } from './sections.ts';
 import { isFromPlatform } from './unused-columns.ts';
 
 const LIST = /\.(csv|tsv|txt|xlsx?|ods)$/i;
@@ -24,6 +26,8 @@ interface Kind {
   readonly fits: (table: Table) => boolean;
   /** True if a grading needs only one such list. Any other is then an older copy, or for other work. */
   readonly isSingle?: true;
+  /** True if the term names it, and not an assignment. */
+  readonly isForTerm?: true;
 }
 
 const has =
@@ -31,21 +35,32 @@ const has =
   ({ headers }: Table): boolean =>
     usual.headerFor(headers, lists.flat()) !== undefined;
 
+const datesSections = (table: Table): boolean =>
+  listsSections(table, {}) && has(usual.DUE_DATE, ['due'])(table);
+
 const STUDENTS: Kind = {
   what: 'students',
   setting: 'roster: file',
   name: /roster/,
   fits: has(usual.ID, usual.EMAIL),
   isSingle: true,
+  isForTerm: true,
 };
 
 const KINDS: readonly Kind[] = [
   { what: 'overrides', setting: 'overrides', name: /overrides|^override$/, fits: hasOverrides },
   {
+    what: 'standing extensions',
+    setting: 'roster: file',
+    name: /^standing( extensions)?$/,
+    fits: has(usual.STANDING),
+    isForTerm: true,
+  },
+  {
     what: 'extensions',
     setting: 'roster: file',
     name: /extensions|^extension$/,
-    fits: has(usual.EXTRA_DAYS, usual.EXTENDED_TO),
+    fits: (table) => has(usual.EXTRA_DAYS, usual.EXTENDED_TO)(table) || datesSections(table),
   },
   {
     what: 'submission times',
@@ -71,6 +86,7 @@ const KINDS: readonly Kind[] = [
 export function doubtsOnUnnamedLists(read: ReadConfig, purpose: 'grading' | 'export'): string[] {
   const { config, folder } = read;
   const tableOf = (file: string): Table | undefined => {
+    if (isCanvasSubmissions(file)) return undefined;
     try {
       return readRosterTable(file, {}, config.encoding);
     } catch (error) {
@@ -127,8 +143,12 @@ function wordsForThisWork(stem: string, { assignment, assignments = [] }: ReadCo
   return isForOthers ? undefined : words.replace(/ \d+(?= )/g, '').trim();
 }
 
-function describeUnnamed(file: string, { what, setting }: Kind, { assignment }: ReadConfig): string {
-  const key = assignment === undefined || what === 'students' ? setting : `assignments: NAME: ${setting}`;
+function describeUnnamed(
+  file: string,
+  { what, setting, isForTerm }: Kind,
+  { assignment }: ReadConfig,
+): string {
+  const key = assignment === undefined || isForTerm ? setting : `assignments: NAME: ${setting}`;
   return (
     `${relative(process.cwd(), file)} seems to list ${what}, but it isn't used. If it counts, name it in ` +
     `grading.yaml under "${key}". Otherwise, move it to another folder.`

@@ -7,8 +7,22 @@ export interface ListedId extends PlatformId {
   readonly place: string;
 }
 
-/** A student on the class list. */
-export interface RosterEntry extends Person {
+/** What a line of a list does to a deadline. */
+export interface Extension {
+  readonly extraDays?: number;
+  /** The new due date, exactly as the list has it. */
+  readonly extendedTo?: string;
+}
+
+/** A section's own due date. */
+export interface SectionDue extends Extension {
+  readonly section: string;
+  /** The file and the line. */
+  readonly place: string;
+}
+
+/** A student on the class list, with their extension for this assignment. */
+export interface RosterEntry extends Person, Extension {
   /** The ids, logins, emails and name that a submission may use for the student, in lowercase. */
   readonly keys: ReadonlySet<string>;
   /** When the work was handed in, exactly as the list has it. */
@@ -17,9 +31,11 @@ export interface RosterEntry extends Person {
   readonly replacedTimes?: readonly string[];
   /** When the last commit was pushed, in ISO 8601, if the platform records that apart from the commit's time. */
   readonly pushedAt?: string;
-  readonly extraDays?: number;
-  /** The student's own due date, exactly as the list has it. */
-  readonly extendedTo?: string;
+  /** The extra days that the student has for every assignment. */
+  readonly standingDays?: number;
+  /** The student's cells under "Section". One cell may name several sections. */
+  readonly sections?: readonly string[];
+  readonly sectionDues?: readonly SectionDue[];
   /** The group or team that submits together. */
   readonly group?: string;
   /** The name of the repository that the student works in. */
@@ -27,6 +43,8 @@ export interface RosterEntry extends Person {
   /** The platform's tag for the submission. Teammates have the same tag. */
   readonly submissionTag?: string;
   readonly listedId?: ListedId;
+  /** Canvas's ids for the files of the last attempt. */
+  readonly uploads?: readonly string[];
   /** The submission's status, exactly as the list has it. */
   readonly status?: string;
   /** What the status claims, if anything. */

@@ -1,7 +1,7 @@
 import { count } from '@lockstep/runs';
 import type { GradingConfig } from '../formats/schema.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
-import type { RosterEntry } from '../formats/roster-entry.ts';
+import type { Extension, RosterEntry } from '../formats/roster-entry.ts';
 import type { Terms } from '../formats/terms.ts';
 import { localOffsetIn, parseExtension, parseMoment } from './moments.ts';
 import { addDays, DAY_MS, isZone, toLocal, zoneWithChange } from './zones.ts';
@@ -65,17 +65,27 @@ export function parseDue(text: string, named?: string): { dueMs: number; zone: s
 }
 
 /**
- * Returns the deadline of a student or group, in ms since 1970. A group gets the latest due date and the longest
- * extension of any member.
+ * Returns the deadline of a student or group, in ms since 1970. Three steps move the class's due date: the section, the
+ * standing extension, and the extension for this assignment. In each, a group gets the most that any member has.
+ *
+ * @param grantedMs the end of an extension that the submission itself records.
  */
-export function deadlineOf(entries: readonly RosterEntry[], policy: LatePolicy): number {
-  const own = entries.flatMap(({ extendedTo = '' }) => parseExtension(extendedTo, policy) ?? []);
-  const extraDays = Math.max(0, ...entries.map((entry) => entry.extraDays ?? 0));
-  return addDays(Math.max(policy.dueMs, ...own), extraDays, policy.zone);
+export function deadlineOf(entries: readonly RosterEntry[], policy: LatePolicy, grantedMs = 0): number {
+  const sections = entries.flatMap(({ sectionDues = [] }) => sectionDues);
+  const sectionMs = Math.max(policy.dueMs, ...sections.map((one) => extend(policy.dueMs, [one], policy)));
+  const standing = entries.map(({ standingDays = 0 }) => ({ extraDays: standingDays }));
+  return extend(Math.max(extend(sectionMs, standing, policy), grantedMs), entries, policy);
 }
 
-/** True if a student's own due date is before the due dates of all these labs. Lists often leave out the seconds. */
-export function endsBeforeDue({ extendedTo = '' }: RosterEntry, policies: readonly LatePolicy[]): boolean {
+/** A date replaces the deadline if it's later. Days are added. */
+function extend(deadlineMs: number, extensions: readonly Extension[], policy: LatePolicy): number {
+  const dates = extensions.flatMap(({ extendedTo = '' }) => parseExtension(extendedTo, policy) ?? []);
+  const days = Math.max(0, ...extensions.map(({ extraDays = 0 }) => extraDays));
+  return addDays(Math.max(deadlineMs, ...dates), days, policy.zone);
+}
+
+/** True if an own due date is before the due dates of all these labs. Lists often leave out the seconds. */
+export function endsBeforeDue({ extendedTo = '' }: Extension, policies: readonly LatePolicy[]): boolean {
   const isBefore = (policy: LatePolicy): boolean =>
     (parseExtension(extendedTo, policy) ?? Infinity) + 60_000 <= policy.dueMs;
   return policies.length > 0 && policies.every(isBefore);
