@@ -106,6 +106,8 @@ test('unclear lines and lists in the wrong place are refused', () => {
   standing('bo,2');
   expect(() => read(FILES, 1)).toThrow('would apply to only one assignment');
   expect(dayOf(['bo'], read(FILES, 3))).toBe(3);
+  toy.write('times.csv', 'id,section,extra days\n,Wed,2');
+  expect(read).toThrow('there is no id');
 });
 
 test('a standing extension for a mistyped id stops the grader', async () => {

@@ -205,7 +205,7 @@ function refuseNameless(where: string, row: TableRow, name: string, at: Places):
     .map((header) => cell(row, header))
     .find((text) => /[1-9]/.test(text));
   // A line that has only a number of days is the sum of its column.
-  if (value !== undefined && (name !== '' || parseAmount(value) === undefined))
+  if (value !== undefined && (name + cell(row, at.section) !== '' || parseAmount(value) === undefined))
     throw new BadGrading(
       `${where}: there is no id, so "${value}" would count for nobody. Add the student's id.`,
     );

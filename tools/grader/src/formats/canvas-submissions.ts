@@ -1,9 +1,9 @@
-/* Reads the answer of Canvas's API for an assignment's submissions. Only this list of Canvas has times and due dates. */
+/* Reads an assignment's submissions from Canvas's API. No other list of Canvas has times and due dates. */
 import * as z from 'zod';
 import { BadGrading } from './bad-grading.ts';
 import type { ListedLateness, Presence } from './claims.ts';
 import type { RosterEntry } from './roster-entry.ts';
-import { plainKey, readText } from './tables.ts';
+import { plainKey, plainNumber, readText } from './tables.ts';
 
 const time = z.iso.datetime({ offset: true }).nullable();
 
@@ -75,7 +75,7 @@ function parsePages(file: string): unknown[] {
   const text = readText(file).replace(BETWEEN_PAGES, (_, quoted?: string) => quoted ?? '],[');
   // An id from another of Canvas's servers has too many digits for a number.
   const keepDigits = (_: string, value: unknown, context?: { source: string }): unknown =>
-    typeof value === 'number' ? context?.source : value;
+    typeof value === 'number' ? plainNumber(context?.source ?? '') : value;
   try {
     return (JSON.parse(`[${text}]`, keepDigits) as unknown[]).flat(2);
   } catch (error) {
