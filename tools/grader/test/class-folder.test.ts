@@ -37,14 +37,17 @@ describe('platform file names', () => {
   const imitation = 'x_111_assignsubmission_file_toy.ts';
 
   test.each([
-    ['doejane_12345_67890_toy.zip', { ...canvas, id: '12345', person: 'doejane', file: 'toy.zip' }],
+    [
+      'doejane_12345_67890_toy.zip',
+      { ...canvas, id: '12345', person: 'doejane', upload: '67890', file: 'toy.zip' },
+    ],
     [
       'doejane_LATE_12345_67890_toy-2.tar.gz',
-      { ...canvas, id: '12345', person: 'doejane', isLate: true, file: 'toy-2.tar.gz' },
+      { ...canvas, id: '12345', person: 'doejane', upload: '67890', isLate: true, file: 'toy-2.tar.gz' },
     ],
     [
       'müllerfrançois_7_8_my_own_name.ts',
-      { ...canvas, id: '7', person: 'müllerfrançois', file: 'my_own_name.ts' },
+      { ...canvas, id: '7', person: 'müllerfrançois', upload: '8', file: 'my_own_name.ts' },
     ],
     ['LATE_anon_aB3xY_5_toy.ts', { ...canvas, id: 'aB3xY', isLate: true, file: 'toy.ts' }],
     ['Jane Doe_55_assignsubmission_file_', jane],

@@ -386,7 +386,8 @@ function identify(
     const sender = submission.platform === 'Canvas' ? findInRoster(roster, [people[0]?.id ?? '']) : undefined;
     if (sender === undefined || group.includes(sender)) {
       const identity = identityOf(submission, people, group.map(personOf), group, []);
-      return withComparedId(identity, compareRepository(submission, clone));
+      const compared = sender ? compareIds(submission, group) : compareRepository(submission, clone);
+      return withComparedId(identity, compared);
     }
     const who = sender.name ?? sender.id;
     const doubt = hold(

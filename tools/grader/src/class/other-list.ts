@@ -1,6 +1,6 @@
 /*
  * A line of a platform's list describes a submission only if no id contradicts that. Moodle numbers the participants
- * anew for each assignment, Gradescope numbers each upload, and each assignment has its own repositories.
+ * anew for each assignment, Gradescope and Canvas number each upload, and each assignment has its own repositories.
  */
 import { claim } from '../formats/claims.ts';
 import type { ExportName } from '../formats/export-names.ts';
@@ -17,6 +17,7 @@ export interface ComparedId extends Pick<ListedId, 'id' | 'place'> {
 
 /** Returns the id in an exported name, if the platform's list has it too. */
 export function platformIdOf(known: ExportName | undefined): Pick<Submission, 'platformId'> {
+  if (known?.upload !== undefined) return { platformId: { platform: 'Canvas', id: known.upload } };
   if (known?.platform !== 'Moodle' && known?.platform !== 'Gradescope') return {};
   return { platformId: { platform: known.platform, id: known.id } };
 }
@@ -27,6 +28,12 @@ export function compareIds(
   entries: readonly RosterEntry[],
 ): ComparedId | undefined {
   if (platformId === undefined) return undefined;
+  if (platformId.platform === 'Canvas') {
+    const files = entries.flatMap(({ uploads = [], place = '' }) =>
+      uploads.map((id) => ({ id, place, downloaded: platformId.id })),
+    );
+    return files.find((one) => !differs(one)) ?? files[0];
+  }
   const all = entries.flatMap(({ listedId }) =>
     listedId?.platform === platformId.platform ? { ...listedId, downloaded: platformId.id } : [],
   );

@@ -15,6 +15,8 @@ export interface ExportName {
   readonly id: string;
   /** The student's or group's name, as the platform spells it. */
   readonly person?: string;
+  /** Canvas's id for the file. */
+  readonly upload?: string;
   /** The platform marked it as late. */
   readonly isLate?: true;
   /** The student's file name. Absent if the item is the student's whole folder. */
@@ -77,7 +79,7 @@ const FORMATS: readonly Format[] = [
     // becomes empty. Typed text has no file id.
     platform: 'Canvas',
     patterns: [
-      /^(?<person>.*?)_(?:(?<late>LATE)_)?(?<id>\d+)_\d+_(?<file>.+)$/s,
+      /^(?<person>.*?)_(?:(?<late>LATE)_)?(?<id>\d+)_(?<upload>\d+)_(?<file>.+)$/s,
       /^(?<person>.*?)_(?:(?<late>LATE)_)?(?<id>\d+)_(?<file>(?:(?<text>text)|(?<link>link))\.html)$/s,
     ],
   },
@@ -137,13 +139,14 @@ function timeOf(attempt: string): string {
 
 function read(name: string, { platform, patterns }: Format): ExportName | undefined {
   const groups = patterns.map((pattern) => pattern.exec(name)?.groups).find((found) => found !== undefined);
-  const { person = '', late, id = person, file = '', text, link, attempt, receipt } = groups ?? {};
+  const { person = '', late, id = person, file = '', text, link, attempt, receipt, upload } = groups ?? {};
   if (id === '') return undefined;
   const typed = text !== undefined ? 'text' : link !== undefined ? 'link' : undefined;
   return {
     platform,
     id,
     ...(person === '' ? {} : { person }),
+    ...(upload === undefined ? {} : { upload }),
     ...(late === undefined ? {} : { isLate: true }),
     ...(file === '' ? {} : { file }),
     ...(typed === undefined ? {} : { typed }),

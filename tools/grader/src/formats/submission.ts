@@ -13,8 +13,8 @@ export interface Person {
 
 /** An id that both a platform's download and its list have, and that no other assignment has. */
 export interface PlatformId {
-  readonly platform: 'Moodle' | 'Gradescope';
-  /** Moodle's number of a participant or a group, or Gradescope's number of an upload. */
+  readonly platform: 'Moodle' | 'Gradescope' | 'Canvas';
+  /** Moodle's number of a participant or a group, or the others' number of an upload. */
   readonly id: string;
 }
 

@@ -1,10 +1,10 @@
 import { meantPerhaps, type Identity, type MatchedClass } from '../class/match.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 import { anyPolicy } from '../class/handed-in.ts';
+import { isException } from '../config/class-lists.ts';
 import type { Grading } from '../config/grading.ts';
 import type { Override } from '../config/overrides.ts';
 import { overrideTargets } from '../config/plan.ts';
-import { extensionOf } from '../config/roster.ts';
 import { plainKey } from '../formats/tables.ts';
 import { divideOverrides } from './members.ts';
 import { refuseExcess } from './override-worth.ts';
@@ -66,7 +66,7 @@ export function refuseUnknownStudents({ identities, absent }: MatchedClass): voi
   const unknown = absent
     .flatMap(({ identity }) => identity.entries)
     .filter(({ onlyIn }) => onlyIn === 'supplement');
-  const [line] = unknown.filter((one) => (extensionOf(one) ?? one.handedIn ?? one.group) !== undefined);
+  const [line] = unknown.filter(isException);
   if (line === undefined) return;
   const known = [...identities.values(), ...absent.map(({ identity }) => identity)].filter(
     ({ entries }) => !entries.some((entry) => unknown.includes(entry)),

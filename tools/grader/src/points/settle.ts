@@ -429,8 +429,8 @@ class Settlement {
     const { extendedTo = '', classDue = '' } = this.#handin;
     // The platform has one date for the assignment, which stands for that of its last lab.
     const isLast = this.#policies.every((other) => other.dueMs <= policy.dueMs);
-    const dueMs = Math.max(policy.dueMs, Date.parse(extendedTo) || 0, (isLast && Date.parse(classDue)) || 0);
-    return { ...local, dueMs: deadlineOf(entries, { ...local, dueMs }) };
+    const dueMs = Math.max(policy.dueMs, (isLast && Date.parse(classDue)) || 0);
+    return { ...local, dueMs: deadlineOf(entries, { ...local, dueMs }, Date.parse(extendedTo) || 0) };
   }
 
   get #policies(): LatePolicy[] {
@@ -446,7 +446,8 @@ class Settlement {
     const notes: string[] = [];
     const costs = (policy: LatePolicy, atMs = time): number =>
       1 - (this.#latenessBy(policy, atMs)?.factor ?? 1);
-    const extensions = entries.flatMap(({ extendedTo, extraDays }) => [
+    const extensions = entries.flatMap(({ extendedTo, extraDays, standingDays }) => [
+      ...(standingDays === undefined ? [] : [`+${standingDays} d`]),
       ...(extendedTo === undefined ? [] : [extendedTo.replace(/^\D*: /, '')]),
       ...(extraDays === undefined ? [] : [`+${extraDays} d`]),
     ]);

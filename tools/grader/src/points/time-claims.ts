@@ -66,7 +66,8 @@ function ofMarks(timing: Timing): SourcedTime[] {
     const ranges = [{ fromMs: Math.min(fromMs, nowMs), toMs: Math.max(nowMs, timeMs ?? 0) }];
     return [{ kind: 'late mark', claim: claim('lateness', 'download', 'late'), ranges }];
   }
-  if (platform !== 'Canvas' || (timeMs !== undefined && hasLateMarks !== true)) return [];
+  const isListed = timing.entries.some(({ lateness }) => lateness?.platform === 'Canvas');
+  if (platform !== 'Canvas' || isListed || (timeMs !== undefined && hasLateMarks !== true)) return [];
   return [
     { kind: 'no mark', claim: claim('lateness', 'download', 'punctual'), ranges: [until(timing.lastDueMs)] },
   ];
@@ -79,14 +80,22 @@ function ofLists(timing: Timing): SourcedTime[] {
     if (lateness === undefined) return [];
     const said = { kind: lateness.platform, claim: claim('lateness', 'list', lateness.text) };
     if (lateness.platform === 'Gradescope') return [{ ...said, ranges: onGradescope(lateness, timing) }];
-    // The teacher's own time replaces the one that Moodle's lateness is about.
+    // The teacher's own time replaces the one that the platform's lateness is about.
     if (replacedTimes !== undefined) return [];
+    if (lateness.platform === 'Canvas') return [{ ...said, ranges: onCanvas(lateness, timing) }];
     return [{ ...said, ranges: onMoodle(lateness, timing), slackMs: MINUTE_MS - 1000 }];
   });
   const hasExtension = entries.some(({ extraDays, extendedTo }) => (extraDays ?? extendedTo) !== undefined);
   if (claims.length > 0 || platform !== 'Gradescope' || hasExtension) return claims;
   // Gradescope's download has no extensions, so any work in it may be on time.
   return [{ kind: 'no extensions', claim: claim('deadline', 'download', ''), ranges: [until(lastDueMs)] }];
+}
+
+/** Canvas counts from the student's own due date, which its list has. */
+function onCanvas({ lateBy, due = '' }: ListedLateness, { lastDueMs }: Timing): Range[] {
+  if (lateBy.length === 0) return [until(lastDueMs)];
+  const dueMs = Date.parse(due);
+  return lateBy.map(({ fromMs, toMs }) => ({ fromMs: dueMs + fromMs, toMs: dueMs + toMs }));
 }
 
 /** The worksheet has each student's deadline on Moodle. */

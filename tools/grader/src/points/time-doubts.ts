@@ -19,6 +19,8 @@ const CHECK_TIME =
   'If they are right, accept the points.';
 const CHECK_EXTENSION =
   'Check `due` and `zone` in grading.yaml. If the student has their own due date, list it in a column "extension".';
+const CHECK_STATUS =
+  'Put the time that counts in a column "handed in" of a later list. If the points are right, accept them.';
 const CHECK_PROFILE =
   "Set the time zone in your Moodle profile to the course's, and download the worksheet again. " +
   'Check `due` and `zone` in grading.yaml too. If all of them are right, accept the points.';
@@ -82,6 +84,10 @@ function describeConflict({ kind, claim: { value }, ranges }: SourcedTime, timin
     }
     case 'no extensions':
       return hold('unknown-extensions', "The work is late, and Gradescope's download has no extensions.");
+    case 'Canvas':
+      return ranges.some(({ fromMs }) => fromMs === 0)
+        ? hold('disputed-lateness', NOT_MARKED, CHECK_EXTENSION)
+        : hold('disputed-lateness', SET_BY_HAND, CHECK_STATUS);
     case 'Moodle': {
       const isPunctual = policies.every(({ dueMs }) => (timeMs ?? 0) <= dueMs);
       const text = `Moodle says "${value}", but by the listed time, the work is ${ownLateness(timing)} late.`;
@@ -98,6 +104,7 @@ function describeConflict({ kind, claim: { value }, ranges }: SourcedTime, timin
 }
 
 const LATE_BUT_EARLY = 'The platform marked this as late, but its listed time is before the deadline.';
+const SET_BY_HAND = 'The lateness that was entered on Canvas gives another penalty than the submission time.';
 const NOT_MARKED = "The listed time is after the deadline, but the platform didn't mark this as late.";
 
 /** Formats our own count as Gradescope does, such as `73:00:01`. */
