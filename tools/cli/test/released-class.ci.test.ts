@@ -239,7 +239,9 @@ describe('a term whose terms 758fe48d4 recorded', () => {
       const exportCsv = () => lockstep(['results', 'export', 'csv', '--from', out], { cwd });
       const before = await exportCsv();
       const hasTimes = name !== 'election';
-      const held = expect.stringMatching(/^Held, and left out: ann, bob\..* Grade again\.\n.*--as-graded\.\n$/);
+      const held = expect.stringMatching(
+        /^Held, and left out: ann, bob\..* Grade again\.\n.*--as-graded\.\n$/,
+      );
       expect([before.status, before.err]).toEqual([0, hasTimes ? '' : held]);
 
       if (!hasTimes) acceptMissingTimes(cwd, name);

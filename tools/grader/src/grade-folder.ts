@@ -6,7 +6,7 @@ import type { Submission } from './class/submissions.ts';
 import type { Grading } from './config/grading.ts';
 import { BadGrading } from './formats/bad-grading.ts';
 import { describeGrading } from './describe-grading.ts';
-import { lastDueMs, uploadsIn, withUploads } from './export/graded-uploads.ts';
+import { lastDueMs, uploadsIn, withUploads, type Upload } from './export/graded-uploads.ts';
 import { gradeClass, type Graded, type GradeOptions, type GradeProgress } from './grade-class.ts';
 import { lockFolder, type FolderLock } from './output/folder-lock.ts';
 import { closeResults } from './output/private-folder.ts';
@@ -121,8 +121,7 @@ async function update(
     onMade: () => progress?.made?.(),
   });
   await checkHiddenTests(stored, labs, grading, signal);
-  const dueMs = lastDueMs(describeGrading(grading));
-  const uploads = await uploadsIn(engine, options.paths ?? [], labsOf(grading), dueMs);
+  const uploads = await uploadsOf(engine, grading, options);
   const replacement = await regrade.replacement(engine);
   const handedIn = replacement?.graded ?? regrade.submissions;
   const graded = await gradeClass(stored, labs, handedIn, grading, {
@@ -176,8 +175,9 @@ async function update(
   return { results, updated, former, faults, similarity };
 }
 
-function labsOf({ plans }: Grading): LabInfo[] {
-  return plans.map(({ lab }) => lab);
+function uploadsOf(engine: Engine, grading: Grading, { paths = [] }: FolderOptions): Promise<Upload[]> {
+  const labs = grading.plans.map(({ lab }) => lab);
+  return uploadsIn(engine, paths, labs, lastDueMs(describeGrading(grading)));
 }
 
 /** Names the earlier rows in which someone's points have changed. A new student's points are no change. */

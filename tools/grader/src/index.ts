@@ -6,7 +6,7 @@ export {
 } from './points/arithmetic.ts';
 export type { Adjustment } from './points/arithmetic.ts';
 export { hold, HOLD_REASONS, type Hold, type HoldReason } from './formats/holds.ts';
-export { hasScore } from './points/settle.ts';
+export { hasScore } from './points/has-score.ts';
 export { otherNotes } from './class/routine-notes.ts';
 export { withControlRuns } from './runs/control-runs.ts';
 export { comparePoints, groupChanges } from './report/compare.ts';

@@ -1,7 +1,7 @@
 /* Every export may reach a student, so each starts from results without the teacher's secrets. */
 import { isSearch } from '../config/search-plan.ts';
 import type { LabResult, Results, SubmissionResult } from '../formats/results.ts';
-import { hasScore } from '../points/settle.ts';
+import { hasScore } from '../points/has-score.ts';
 
 /** What students see of a hidden test. Its own id and title describe its scenario. */
 export interface HiddenName {

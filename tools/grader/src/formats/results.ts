@@ -7,7 +7,7 @@ import {
 } from '@lockstep/runs';
 import { doubtSchema, explanationSchema, phraseSchema, type Failure } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
-import { commitRuleSchema } from './schema.ts';
+import { commitRuleSchema, commitSchema } from './commit.ts';
 import { holdSchema } from './holds.ts';
 import { recordedTermsSchema } from './terms.ts';
 
@@ -66,15 +66,6 @@ const unit = z
   .literal('hour')
   .exactOptional()
   .describe("With `termLateHours`, all of the term's days are hours.");
-
-const commitSchema = z.strictObject({
-  id: z.string().describe('The commit that was graded.'),
-  chosenBy: z.string().describe("The tag's full name, or the student's deadline."),
-  first: z.string().exactOptional().describe('The commit that this first chose after the deadline.'),
-});
-
-/** The commit of a clone that a row is about. */
-export type GradedCommit = z.infer<typeof commitSchema>;
 
 const late = z.strictObject({
   days: z.int().describe("Days after the student's deadline, rounded up."),

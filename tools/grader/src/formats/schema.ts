@@ -1,5 +1,6 @@
 import { CREDIT_POLICIES } from '@lockstep/runs';
 import * as z from 'zod';
+import { commitRuleSchema } from './commit.ts';
 import { acceptableSchema } from './holds.ts';
 
 /** The version of `grading.yaml`. */
@@ -59,12 +60,6 @@ const accept = z
     path: ['missing'],
     error: 'name the students who get 0; `lockstep grade` prints that line',
   });
-
-/** Accepts a way to choose a clone's commit. */
-export const commitRuleSchema = z.union([
-  z.literal('before-deadline'),
-  z.strictObject({ tag: z.string().min(1) }),
-]);
 
 const labConfig = z.strictObject({
   weight: amount

@@ -2,7 +2,7 @@ import type { Sources } from '@lockstep/test-harness/load';
 import type { Handin } from '@lockstep/test-harness/runner';
 import type { ExportName } from './export-names.ts';
 import type { Hold } from './holds.ts';
-import type { GradedCommit } from './results.ts';
+import type { GradedCommit } from './commit.ts';
 
 /** A student. */
 export interface Person {

@@ -5,7 +5,7 @@ import { keysOfRow } from '../class/row-names.ts';
 import { otherNotes } from '../class/routine-notes.ts';
 import { adjustmentsOf, adjustmentsOfLab, formatArithmetic } from '../points/arithmetic.ts';
 import { isSearch, SEARCH_PART } from '../config/search-plan.ts';
-import { hasScore } from '../points/settle.ts';
+import { hasScore } from '../points/has-score.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
 import { lateLabel } from '../time/late.ts';
 import { outOf, say, anchorOf, formatInterval, formatPoints, peopleOf } from './language.ts';

@@ -7,7 +7,7 @@ import { isSearch } from '../config/search-plan.ts';
 import { describeCappedPoints } from '../points/apply-ceiling.ts';
 import { adjustmentsOf, formatArithmetic } from '../points/arithmetic.ts';
 import { givenItems } from '../points/manual-points.ts';
-import { hasScore } from '../points/settle.ts';
+import { hasScore } from '../points/has-score.ts';
 import { describeDaysLeft } from '../time/term-needs.ts';
 import type { LabResult, ManualResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
 import { timeLate } from '../time/late.ts';

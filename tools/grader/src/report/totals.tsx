@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { adjustmentsOfTotal, formatArithmetic } from '../points/arithmetic.ts';
-import { hasScore } from '../points/settle.ts';
+import { hasScore } from '../points/has-score.ts';
 import type { Results, SubmissionResult } from '../formats/results.ts';
 import { formatPoints, say } from './language.ts';
 import { StudentName } from './matrix.tsx';
