@@ -155,16 +155,16 @@ export function describeKind(
   if (calls.length === 1)
     return say('call', { from: last.node, to: last.to, request: requestOf(last), outcome, notes });
 
-  const firstCall = say('first call', { at: formatMs(calls[0].atMs) });
   const mixedReplies = haveMixedReplies(calls, last) ? [say('mixed replies', {})] : [];
-  return say('calls', {
+  return say('calls since', {
+    at: formatMs(calls[0].atMs),
     from: sendersOf(calls),
     to: receiversOf(calls),
     count: countOf(calls),
     method: methodOf(last),
     place: placeOf(last.lines?.slice(0, 1) ?? []),
     outcome,
-    notes: [firstCall, ...mixedReplies, ...notes],
+    notes: [...mixedReplies, ...notes],
   });
 }
 

@@ -317,7 +317,7 @@ it('a node that is wrong after a restart is shown with that restart and its read
     await on(world, 'n2', (host) => host.disk.read('term'));
     world.fail({ kind: 'safety', property: 'durability', message: 'gone', node: 'n2' });
   });
-  expect(said.slice(1, 3)).toEqual(['n2 restarted.', 'n2 read "term" from its disk after that restart.']);
+  expect(said.slice(1, 3)).toEqual(['n2 restarted.', 'n2 read "term" from its disk when it restarted.']);
 });
 
 describe('an exception in a background loop', () => {

@@ -93,7 +93,7 @@ async function reportOn(scene: Scene): Promise<ReturnType<typeof describeFailure
 
 async function rowsOf(scene: Scene): Promise<string[]> {
   const { rows } = await reportOn(scene);
-  return rows.map(({ text }) => text).filter((text) => /^(?:n\d|A goroutine)/.test(text));
+  return rows.map(({ text }) => text).filter((text) => /^(?:n\d|A goroutine|Since)/.test(text));
 }
 
 const forever = (): Promise<never> => new Promise(() => undefined);
@@ -358,7 +358,7 @@ describe('a missed deadline', () => {
     });
     expect(rows).toEqual([
       expect.stringMatching(
-        /^n1 sent 8 ping calls .* reply undefined.* since 2701.0 ms. The last request was "x"/,
+        /^Since 2701.0 ms, n1 sent 8 ping calls .* reply undefined. The last request was "x"/,
       ),
     ]);
   });

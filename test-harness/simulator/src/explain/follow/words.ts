@@ -19,7 +19,7 @@ export const FOLLOW = sentences('follow', {
   'got reply': "{node} got {value} in {from}'s {method} reply",
   // Calls.
   call: '{from} sent {request} to {to}, {outcome}{notes}.',
-  calls: '{from, } sent {count} {method} calls{place} to {to, }, {outcome}{notes}.',
+  'calls since': 'Since {at}, {from, } sent {count} {method} calls{place} to {to, }, {outcome}{notes}.',
   answered: 'and got the reply {reply}{place}',
   'from a line': ' ({line})',
   late: 'but the call had ended before the reply {reply} arrived',
@@ -28,7 +28,6 @@ export const FOLLOW = sentences('follow', {
   'reply missing': 'but never got the reply{fault}, which was {reply}',
   'request missing': 'but the request never arrived{fault}',
   'request late': 'but the call timed out before the request arrived{fault}',
-  'first call': '. That counts only the calls since {at}',
   'mixed replies': '. Some earlier replies were different',
   'last request': '. The last request was {request}',
   'of a node': '{node} ({amount})',
@@ -58,7 +57,7 @@ export const FOLLOW = sentences('follow', {
   // Crashes.
   'later write kept': "{node}'s later write of {key} survived that crash.",
   restarted: '{node} restarted.',
-  read: '{node} read {keys, } from its disk after that restart.',
+  read: '{node} read {keys, } from its disk when it restarted.',
   'read a device': '{what}, and got {result}.',
   'changed to': "{node}'s {name} changed from {before} to {after}",
   'still nil': "{node}'s {name} has been nil since it booted.",

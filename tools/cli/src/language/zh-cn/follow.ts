@@ -18,7 +18,7 @@ export const FOLLOW: Translation<typeof ENGLISH> = {
   'got request': '{node} 从 {from} 的 {method} 请求中收到 {value}',
   'got reply': '{node} 从 {from} 的 {method} 回复中收到 {value}',
   call: '{from} 向 {to} 发送了 {request}，{outcome}{notes}。',
-  calls: '{from、} 向 {to、} 发起了 {count} 次 {method} 调用{place}，{outcome}{notes}。',
+  'calls since': '从 {at} 起，{from、} 向 {to、} 发起了 {count} 次 {method} 调用{place}，{outcome}{notes}。',
   answered: '得到 {reply}{place}',
   'from a line': '（来自 {line}）',
   late: '调用结束后才收到 {reply}',
@@ -55,7 +55,6 @@ export const FOLLOW: Translation<typeof ENGLISH> = {
   'code/skipped': '在 {node} 上，这个条件不成立：`{what}`{place}。',
   'changed to': '{node} 的 {name} 从 {before} 变为 {after}',
   'still nil': '{node} 启动以来，{name} 一直是 nil。',
-  'first call': '（从 {at} 起计）',
   'mixed replies': '；更早的回复有不同的值',
   'last request': '；最后一个请求是 {request}',
 };
