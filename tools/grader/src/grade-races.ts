@@ -1,17 +1,18 @@
 import {
   checkRaces,
+  DATA_RACE,
   missedMapRace,
   oneRunEach,
   otherLanguage,
   sampleForRaces,
   testsOf,
+  type RaceCheck,
 } from '@lockstep/runs';
 import type { Sources } from '@lockstep/test-harness/load';
 import { RACE_VARIABLE, type Bundle, type Row } from '@lockstep/test-harness/runner';
 import { isShown } from './config/grading.ts';
 import { refuseFault, type LabTask } from './grade-lab.ts';
 import { hold } from './formats/holds.ts';
-import { withRaceCheck } from './points/apply-ceiling.ts';
 import type { LabResult } from './formats/results.ts';
 
 /**
@@ -41,4 +42,16 @@ export async function withRaces(
   const missed = raceCeiling === undefined ? missedMapRace(check, rows) : undefined;
   if (missed !== undefined) onHold?.(hold('unlike-go', missed.message));
   return withRaceCheck(result, { ...check, races }, raceCeiling);
+}
+
+/** Adds the outcome of the check for data races to a result. Of two ceilings, the lower one applies. */
+function withRaceCheck(lab: LabResult, raceCheck: RaceCheck, percent: number | undefined): LabResult {
+  const [race] = raceCheck.races;
+  if (race === undefined || percent === undefined || percent >= (lab.ceiling?.percent ?? 100))
+    return { ...lab, raceCheck };
+  return {
+    ...lab,
+    raceCheck,
+    ceiling: { percent, test: race.test, property: DATA_RACE, before: lab.points },
+  };
 }

@@ -5,9 +5,9 @@ import { basename, join } from 'node:path';
 import { ARCHIVE_NAME, isIgnored, show } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { chooseAttempt, type Chosen, type Upload } from './attempts.ts';
-import { remarksOnIgnored, type Remarks } from './evidence.ts';
+import { remarksOnIgnored, type Remarks } from './ignored-files.ts';
 import { hold } from '../formats/holds.ts';
-import { exportNameOf, readExportNames, type ExportName } from '../formats/export-names.ts';
+import { exportNameOf, platformIdOf, readExportNames, type ExportName } from '../formats/export-names.ts';
 import { doubtOnGarbledWork } from './garbled-names.ts';
 import { METADATA, readGradescope, type GradescopeEntry } from './gradescope.ts';
 import { looseFiles, type LooseFile } from './loose-files.ts';
@@ -15,7 +15,6 @@ import { ownNames, withLowerExtension } from './renamed-files.ts';
 import { ROUTINE_NOTES } from './routine-notes.ts';
 import type { Person, Submission } from '../formats/submission.ts';
 import { isUnpacked, isUnpackedInPlace } from './class-archive.ts';
-import { platformIdOf } from './other-list.ts';
 import { UNPACKED } from './unpack-class.ts';
 
 /** One student's files and folders in the class folder, as absolute paths. */

@@ -1,32 +1,13 @@
 import { squeeze, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import type { RosterEntry } from '../config/roster.ts';
-import { aboutUploads, hold, type Hold } from '../formats/holds.ts';
+import { hold, type Hold } from '../formats/holds.ts';
 import { claim, type Presence } from '../formats/claims.ts';
 import type { Submission } from '../formats/submission.ts';
 import { deadlineOf, type LatePolicy } from '../time/late.ts';
 import { formatTime } from '../time/moments.ts';
 
 /* Compares the lists' claims about whether a student has handed in with what the class's folder has. */
-
-/** What a stage tells the teacher about a student. */
-export interface Remarks {
-  readonly notes: readonly string[];
-  readonly holds: readonly Hold[];
-}
-
-/** Describes unreadable files next to work that is graded. JavaScript is the compiler's output, so it holds nothing. */
-export function remarksOnIgnored(files: readonly string[]): Remarks {
-  const textOf = (file: string): string =>
-    `${show(file)} was ignored: it isn't TypeScript, a zip or a tar archive.`;
-  const isCompiled = (file: string): boolean => /\.[mc]?js$/i.test(file);
-  return {
-    notes: files.filter(isCompiled).map(textOf),
-    holds: files
-      .filter((file) => !isCompiled(file))
-      .map((file) => aboutUploads(hold('unclear-files', textOf(file)), [file])),
-  };
-}
 
 const FIND_WORK =
   "Check that the class list is this assignment's. Put the work into the class's folder, with the student's id in " +

@@ -3,7 +3,6 @@
  * anew for each assignment, Gradescope and Canvas number each upload, and each assignment has its own repositories.
  */
 import { claim } from '../formats/claims.ts';
-import type { ExportName } from '../formats/export-names.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import type { ListedId, RosterEntry } from '../formats/roster-entry.ts';
 import type { Submission } from '../formats/submission.ts';
@@ -13,13 +12,6 @@ const ADVICE = 'Download the submissions and the class list again, both from thi
 /** A list's id for a submission, and the id that the download has. */
 export interface ComparedId extends Pick<ListedId, 'id' | 'place'> {
   readonly downloaded: string;
-}
-
-/** Returns the id in an exported name, if the platform's list has it too. */
-export function platformIdOf(known: ExportName | undefined): Pick<Submission, 'platformId'> {
-  if (known?.upload !== undefined) return { platformId: { platform: 'Canvas', id: known.upload } };
-  if (known?.platform !== 'Moodle' && known?.platform !== 'Gradescope') return {};
-  return { platformId: { platform: known.platform, id: known.id } };
 }
 
 /** Finds the id in a line that contradicts the download, or else one that confirms it. */

@@ -1,5 +1,6 @@
 import { lstatSync } from 'node:fs';
 import { basename } from 'node:path';
+import type { PlatformName, Submission } from './submission.ts';
 
 /*
  * An exported file's name starts with the platform's data about the student, and ends with the name that the student
@@ -10,7 +11,7 @@ import { basename } from 'node:path';
 
 /** The parts of an exported file or folder name. */
 export interface ExportName {
-  readonly platform: 'Canvas' | 'Moodle' | 'Gradescope' | 'Blackboard' | 'Brightspace';
+  readonly platform: PlatformName;
   /** The platform's id for the student or group. A group without an id uses its name. */
   readonly id: string;
   /** The student's or group's name, as the platform spells it. */
@@ -31,7 +32,7 @@ export interface ExportName {
 
 /** A platform's naming scheme. The first matching pattern wins. */
 interface Format {
-  readonly platform: ExportName['platform'];
+  readonly platform: PlatformName;
   readonly patterns: readonly RegExp[];
 }
 
@@ -159,4 +160,11 @@ function read(name: string, { platform, patterns }: Format): ExportName | undefi
 export function exportNameOf(path: string): string {
   const isFolder = lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
   return `${basename(path)}${isFolder ? '/' : ''}`;
+}
+
+/** Returns the id in an exported name, if the platform's list has it too. */
+export function platformIdOf(known: ExportName | undefined): Pick<Submission, 'platformId'> {
+  if (known?.upload !== undefined) return { platformId: { platform: 'Canvas', id: known.upload } };
+  if (known?.platform !== 'Moodle' && known?.platform !== 'Gradescope') return {};
+  return { platformId: { platform: known.platform, id: known.id } };
 }

@@ -1,8 +1,10 @@
 import type { Sources } from '@lockstep/test-harness/load';
 import type { Handin } from '@lockstep/test-harness/runner';
-import type { ExportName } from './export-names.ts';
 import type { Hold } from './holds.ts';
 import type { GradedCommit } from './commit.ts';
+
+/** A platform whose download we can read. */
+export type PlatformName = 'Canvas' | 'Moodle' | 'Gradescope' | 'Blackboard' | 'Brightspace';
 
 /** A student. */
 export interface Person {
@@ -51,7 +53,7 @@ export interface Submission {
   readonly hasSeveral?: true;
   readonly platformId?: PlatformId;
   /** The platform that exported it. */
-  readonly platform?: ExportName['platform'];
+  readonly platform?: PlatformName;
   /** The platform's name for the submission or its first file. A folder's name ends with `/`. */
   readonly exportName?: string;
   /** Names of the files in the class folder that belong to no submission. The whole class shares one list. */
