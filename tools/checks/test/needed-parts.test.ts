@@ -5,8 +5,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert, expect, test } from 'vitest';
 import { withUngradedTests } from '../../cli/src/commands/course/whole-lab.ts';
-import { noteOnMoved } from '../../grader/src/config/needed-parts.ts';
-import { planAssignment, type LabPlan, type PlanInput } from '../../grader/src/config/plan.ts';
+import { noteOnMoved } from '../../grader/src/settings/needed-parts.ts';
+import { planAssignment, type LabPlan, type PlanInput } from '../../grader/src/settings/plan.ts';
 
 const labs = await discoverLabs();
 const paxos = labs.find(({ id }) => id === 'paxos') ?? assert.fail('There is no Paxos lab.');

@@ -2,7 +2,7 @@ import { readResults } from '@lockstep/grader';
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import { renderStudentPage } from '../../grader/src/export/student-pages.tsx';
+import { renderStudentPage } from '../../grader/src/publish/export/student-pages.tsx';
 import { idleRaft, writeFiles } from './run-cli.ts';
 import { cwd, grade, rowsOf, run, TERM, useTerm } from './small-term.ts';
 

@@ -3,7 +3,7 @@ import { engine, inDialect, otherLanguage, ReferenceShelf, testsOf } from '@lock
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { needGo } from '../../go/test/example.ts';
-import { SeedCheck } from '../../grader/src/runs/seed-check.ts';
+import { SeedCheck } from '../../grader/src/run/seed-check.ts';
 import { loadSuites } from '../src/code/load.ts';
 import { buildWorked } from '../src/grading/worked-code.ts';
 import { findLab } from '../src/labs/choose.ts';

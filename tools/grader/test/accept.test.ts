@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { gradingSchema } from '../src/index.ts';
-import { answerDoubts } from '../src/points/accept.ts';
-import { groupHeld } from '../src/points/held.ts';
+import { answerDoubts } from '../src/settle/accept.ts';
+import { groupHeld } from '../src/settle/held.ts';
 import {
   configure,
   failsTwo,

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { discoverLabs, readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
-import { readRoster } from '../src/config/roster.ts';
+import { readRoster } from '../src/read/lists/roster.ts';
 import { expectedSchema, findSubmissions, matchClass, type Expected, type Submission } from '../src/index.ts';
 import { CLASS_SIZE, makeCanvasClass } from './canvas-class.ts';
 

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
-import { listDigests } from '../src/class/list-digests.ts';
-import { readCanvasSubmissions } from '../src/formats/canvas-submissions.ts';
+import { listDigests } from '../src/reconcile/list-digests.ts';
+import { readCanvasSubmissions } from '../src/platforms/canvas/submissions.ts';
 import { config, grade, remove, roster, set, times, toy, useNewClass } from './held-class.ts';
 import { makeToyGrading, rowOf, TOY } from './helpers.ts';
 

@@ -1,7 +1,7 @@
 import { otherLanguage, sum, testsOf } from '@lockstep/runs';
 import { discoverLabs, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';
 import { assert, describe, expect, test } from 'vitest';
-import { isMissing } from '../src/config/catalogue.ts';
+import { isMissing } from '../src/settings/catalogue.ts';
 import type { Grading, LabConfig } from '../src/index.ts';
 import { frozenCatalogue, FROZEN_VERSIONS } from '../src/migrations/frozen-list.ts';
 import { lockstepVersion, upgradeTerms, type Catalogue } from '../src/terms.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Evidence } from '../src/config/choose-catalogue.ts';
+import type { Evidence } from '../src/settings/choose-catalogue.ts';
 import { chooseCatalogue, lockstepVersion, type Catalogue, type Purpose } from '../src/terms.ts';
 
 function recorded(version: string, more: Partial<Catalogue> = {}): Catalogue {

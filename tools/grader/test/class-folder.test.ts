@@ -1,7 +1,7 @@
 import { truncateSync } from 'node:fs';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { makeTgz, makeZip } from '../../../test-harness/runner/test/submission/make-archive.ts';
-import { readExportNames } from '../src/formats/export-names.ts';
+import { readExportNames } from '../src/platforms/export-names.ts';
 import { findSubmissions, type Submission } from '../src/index.ts';
 import { makeLab, makeTest, ScriptedEngine, ToyClass } from './helpers.ts';
 

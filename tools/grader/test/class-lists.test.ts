@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { readOverrides } from '../src/config/overrides.ts';
-import { readRoster, type ReadRoster } from '../src/config/roster.ts';
+import { readOverrides } from '../src/read/lists/overrides.ts';
+import { readRoster, type ReadRoster } from '../src/read/lists/roster.ts';
 import { readTable } from '../src/formats/tables.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-lists-'));

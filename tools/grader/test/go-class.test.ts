@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findSubmissions } from '../src/class/submissions.ts';
+import { findSubmissions } from '../src/read/download/submissions.ts';
 
 test.each([
   ['a repository', ['Makefile', 'docs/notes.md', 'src/raft/raft.go'], ['given']],

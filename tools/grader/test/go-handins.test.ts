@@ -5,8 +5,8 @@ import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { makeTar } from '../../../test-harness/runner/test/submission/make-archive.ts';
-import { mergeCorrection } from '../src/class/merge-correction.ts';
-import { findSubmissions } from '../src/class/submissions.ts';
+import { mergeCorrection } from '../src/read/download/merge-correction.ts';
+import { findSubmissions } from '../src/read/download/submissions.ts';
 
 /** A value that isn't text becomes a tarball. */
 type Tree = Readonly<Record<string, string | Readonly<Record<string, string>>>>;

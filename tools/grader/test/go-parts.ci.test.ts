@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { needGo, planted } from '../../go/test/example.ts';
 import type { LabConfig } from '../src/formats/schema.ts';
-import { reportedTests } from '../src/export/one-row.ts';
-import { bySuite } from '../src/report/by-suite.ts';
+import { reportedTests } from '../src/publish/export/one-row.ts';
+import { bySuite } from '../src/publish/report/by-suite.ts';
 import { makeTest, makeToyGrading, rowOf, ToyClass, type How } from './helpers.ts';
 
 async function labNamed(name: string): Promise<LabInfo> {

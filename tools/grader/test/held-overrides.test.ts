@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { groupHeld } from '../src/points/held.ts';
+import { groupHeld } from '../src/settle/held.ts';
 import {
   failsTwo,
   grade,

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { gradingSchema, HOLD_REASONS, renderReport, type HoldReason } from '../src/index.ts';
 import { parseResults } from '../src/migrations/results.ts';
-import { groupHeld, type HeldGroup } from '../src/points/held.ts';
+import { groupHeld, type HeldGroup } from '../src/settle/held.ts';
 import {
   config,
   downloadEarly,

@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { lostExceptions } from '../src/changes/lost-exceptions.ts';
-import { renderStudentPage } from '../src/export/student-pages.tsx';
+import { lostExceptions } from '../src/settle/changes/lost-exceptions.ts';
+import { renderStudentPage } from '../src/publish/export/student-pages.tsx';
 import { exportResults, gradingSchema, renderReport, type ExportFormat } from '../src/index.ts';
 import { parseResults } from '../src/migrations/results.ts';
-import { adjustmentsOf, formatArithmetic } from '../src/points/arithmetic.ts';
-import { groupHeld } from '../src/points/held.ts';
+import { adjustmentsOf, formatArithmetic } from '../src/settle/arithmetic.ts';
+import { groupHeld } from '../src/settle/held.ts';
 import {
   config,
   configure,

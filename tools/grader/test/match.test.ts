@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { ownerOfName } from '../src/class/typed-names.ts';
-import { readRoster } from '../src/config/roster.ts';
+import { ownerOfName } from '../src/reconcile/typed-names.ts';
+import { readRoster } from '../src/read/lists/roster.ts';
 import { exportResults, gradeClass, matchClass, type Submission } from '../src/index.ts';
 import { makeToyGrading, ScriptedEngine, ToyClass, TOY } from './helpers.ts';
 

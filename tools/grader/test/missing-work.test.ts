@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { readClassLists } from '../src/config/class-lists.ts';
+import { readClassLists } from '../src/read/lists/class-lists.ts';
 import { exportResults, gradingSchema } from '../src/index.ts';
 import { parseResults } from '../src/migrations/results.ts';
-import { groupHeld, howToSettle } from '../src/points/held.ts';
+import { groupHeld, howToSettle } from '../src/settle/held.ts';
 import {
   config,
   downloadEarly,

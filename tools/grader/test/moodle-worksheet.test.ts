@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { participantNumber, worksheetLayout } from '../src/formats/moodle-worksheet.ts';
+import { participantNumber, worksheetLayout } from '../src/platforms/moodle/worksheet.ts';
 
 const TIME = '2026年 10月 1日(木曜日) 21:51';
 /** Each column's cells for three students. The function under test never looks at a header. */

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { personFinder, type KnownPerson } from '../src/config/find-people.ts';
-import { readClassLists } from '../src/config/class-lists.ts';
-import { readRoster, type Roster } from '../src/config/roster.ts';
+import { personFinder, type KnownPerson } from '../src/read/lists/find-people.ts';
+import { readClassLists } from '../src/read/lists/class-lists.ts';
+import { readRoster, type Roster } from '../src/read/lists/roster.ts';
 import { exportResults, matchClass, type Submission } from '../src/index.ts';
 import { ToyClass } from './helpers.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { hashOfCode, plainCode } from '../src/class/plain-code.ts';
+import { hashOfCode, plainCode } from '../src/read/download/plain-code.ts';
 
 describe("the hash of a submission's code", () => {
   const hash = (entry: string, log = 'export const log = "//";\n'): string =>

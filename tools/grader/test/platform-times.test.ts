@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { readRoster } from '../src/config/roster.ts';
-import { meantColumns } from '../src/config/unused-columns.ts';
+import { readRoster } from '../src/read/lists/roster.ts';
+import { meantColumns } from '../src/read/lists/unused-columns.ts';
 import { readTable } from '../src/formats/tables.ts';
 import type { GradingConfig } from '../src/index.ts';
 import { rowOf, ToyClass } from './helpers.ts';

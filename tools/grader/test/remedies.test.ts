@@ -1,6 +1,6 @@
 import { graderSeed, secretSeed } from '@lockstep/runs';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { renderStudentPage } from '../src/export/student-pages.tsx';
+import { renderStudentPage } from '../src/publish/export/student-pages.tsx';
 import {
   causeOf,
   comparePoints,

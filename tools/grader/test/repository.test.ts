@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { Repository } from '../src/git/repository.ts';
+import { Repository } from '../src/platforms/git/repository.ts';
 import { Clone } from './clone.ts';
 
 const day = (number: number): string => `2026-10-0${number}T12:00:00Z`;

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { renderStudentPage } from '../src/export/student-pages.tsx';
+import { renderStudentPage } from '../src/publish/export/student-pages.tsx';
 import { BadGrading, renderReport } from '../src/index.ts';
 import type { FolderGrade, GradingConfig, TestResult } from '../src/index.ts';
 import { makeLab, makeTest, makeToyGrading, rowOf, ScriptedEngine, ToyClass } from './helpers.ts';

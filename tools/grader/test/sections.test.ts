@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
-import { lostExceptions } from '../src/changes/lost-exceptions.ts';
-import { listDigests } from '../src/class/list-digests.ts';
-import { readClassLists, type ClassLists } from '../src/config/class-lists.ts';
+import { lostExceptions } from '../src/settle/changes/lost-exceptions.ts';
+import { listDigests } from '../src/reconcile/list-digests.ts';
+import { readClassLists, type ClassLists } from '../src/read/lists/class-lists.ts';
 import { NO_CONFIG, type Grading } from '../src/index.ts';
 import { deadlineOf, latePolicy, type LatePolicy } from '../src/time/late.ts';
 import { config, grade, LATE, ofBo, PUNCTUAL, roster, set, times, toy, useNewClass } from './held-class.ts';

@@ -1,8 +1,8 @@
 import { graderSeed } from '@lockstep/runs';
 import { describe, expect, test, vi } from 'vitest';
-import { allowanceOf } from '../src/config/allowance.ts';
+import { allowanceOf } from '../src/run/allowance.ts';
 import { exportResults } from '../src/index.ts';
-import type { BuildWorked } from '../src/runs/seed-check.ts';
+import type { BuildWorked } from '../src/run/seed-check.ts';
 import {
   makeTest,
   makeToyGrading,

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, rmSync, utimesSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { readResults } from '../src/index.ts';
-import { lockFolder } from '../src/output/folder-lock.ts';
+import { lockFolder } from '../src/publish/folder/folder-lock.ts';
 import { makeLab, makeTest, rowOf, ToyClass, type How, type Script } from './helpers.ts';
 
 let toy: ToyClass;

@@ -2,7 +2,7 @@ import type { Engine } from '@lockstep/runs';
 import type { Job, Row } from '@lockstep/test-harness/runner';
 import { setImmediate as tick } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { withSpareCores } from '../src/runs/spare-cores.ts';
+import { withSpareCores } from '../src/run/spare-cores.ts';
 import { makeLab, makeRow, ScriptedEngine, type Outcome } from './helpers.ts';
 
 const RUNS = Array.from({ length: 60 }, (_, i) => ({ test: 'toy/A/one', seed: String(i) }));

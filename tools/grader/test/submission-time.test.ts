@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { readRoster } from '../src/config/roster.ts';
+import { readRoster } from '../src/read/lists/roster.ts';
 import type { GradingConfig } from '../src/index.ts';
 import { fromLocal, toLocal } from '../src/time/zones.ts';
 import { rowOf, ToyClass } from './helpers.ts';

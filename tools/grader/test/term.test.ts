@@ -9,7 +9,7 @@ import {
   readGradingConfig,
   type Results,
 } from '../src/index.ts';
-import { checkTermDays } from '../src/config/term-days.ts';
+import { checkTermDays } from '../src/read/lists/term-days.ts';
 import {
   makeLab,
   makeTest,

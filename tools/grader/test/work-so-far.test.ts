@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { exportResults } from '../src/index.ts';
-import { groupHeld } from '../src/points/held.ts';
+import { groupHeld } from '../src/settle/held.ts';
 import {
   failsTwo,
   grade,

@@ -28,8 +28,8 @@ import { MAX_COPY_BYTES } from '../../../../test-harness/simulator/src/world/cop
 import { IMAGE_LIMIT } from '../../../cli/src/commands/guest/guest.ts';
 import { EXPLAINED_LIMIT } from '../../../cli/src/commands/mutants/mutants.ts';
 import { LOCK_LIMIT } from '../../../cli/src/grading/lock-file.ts';
-import { CLASS_ZIP_LIMITS } from '../../../grader/src/class/class-archive.ts';
-import { MOST_ROWS } from '../../../grader/src/grade-folder.ts';
+import { CLASS_ZIP_LIMITS } from '../../../grader/src/read/download/class-archive.ts';
+import { MOST_ROWS } from '../../../grader/src/grade/grade-folder.ts';
 import { MAX_YAML_DEPTH } from '../../../grader/src/formats/yaml-depth.ts';
 import { MAX_JSON_DEPTH, RESULTS_LIMIT } from '../../../runs/src/read-json.ts';
 

@@ -7,7 +7,7 @@ import {
   TIMES_VERSION,
   timesSchema,
 } from '@lockstep/grader';
-import { gradingFileSchema } from '@lockstep/grader/config/schema';
+import { gradingFileSchema } from '@lockstep/grader/formats/schema';
 import { EXPLAINED_VERSION, explainedSchema } from '@lockstep/mutants';
 import { FAILURE_VERSION, failureSchema } from '@lockstep/test-harness/trace';
 import { SHARED_RUN_VERSION, sharedRunSchema } from '../../../site/src/shared-run.ts';

@@ -1,5 +1,5 @@
 import type { LabPlan } from '@lockstep/grader';
-import type { WorkedCode } from '@lockstep/grader/runs/seed-check';
+import type { WorkedCode } from '@lockstep/grader/run/seed-check';
 import { inDialect, otherLanguage, testsOf, type Engine } from '@lockstep/runs';
 import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { REPO_ROOT, type BuildOutcome, type Bundle } from '@lockstep/test-harness/runner';

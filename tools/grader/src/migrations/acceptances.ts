@@ -4,7 +4,7 @@
  */
 import type { HoldReason } from '../formats/holds.ts';
 import type { SubmissionResult } from '../formats/results.ts';
-import { workOf } from '../points/situation.ts';
+import { workOf } from '../settle/situation.ts';
 
 /** The length of such a mark. */
 export const OLD_MARK_LENGTH = 6;

@@ -7,8 +7,8 @@ import type { Job } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { digest } from '../formats/digest.ts';
-import { readLines } from '../stored-runs/lines.ts';
-import { storedRunSchema, type Runs, type StoredRun } from '../stored-runs/shelf.ts';
+import { readLines } from '../run/stored/lines.ts';
+import { storedRunSchema, type Runs, type StoredRun } from '../run/stored/shelf.ts';
 import { FROZEN_VERSIONS, frozenRunKeys } from './frozen-list.ts';
 
 /** A failure is repeated, so its verdict needn't be in today's format. */

@@ -1,5 +1,5 @@
 import { sum } from '@lockstep/runs';
-import { findInRoster, type Roster } from '../config/roster.ts';
+import { findInRoster, type Roster } from '../read/lists/roster.ts';
 import { isSameRow } from '../formats/merge-rows.ts';
 import type { Coverage, Results, SubmissionResult } from '../formats/results.ts';
 import { findMatches, LEAST_FINGERPRINTS, MATCH_SHARE, type Match, type Prints } from './matches.ts';

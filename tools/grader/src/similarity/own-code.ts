@@ -1,8 +1,8 @@
 import { COURSE, isInOtherLanguage, languageOf, locateEntry, misplacedWork } from '@lockstep/runs';
 import type { Sources } from '@lockstep/test-harness/load';
 import { readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
-import { followImports } from '../class/plain-code.ts';
-import type { Submission } from '../class/submissions.ts';
+import { followImports } from '../read/download/plain-code.ts';
+import type { Submission } from '../read/download/submissions.ts';
 import type { Files } from './tokens.ts';
 
 const SCRIPT = /\.[cm]?[jt]sx?$/i;

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { plainCode } from '../class/plain-code.ts';
+import { plainCode } from '../read/download/plain-code.ts';
 import { allFingerprintsOf, printsOfFile } from './fingerprints.ts';
 import SKELETON from './go-skeleton.json' with { type: 'json' };
 import { LEAST_FINGERPRINTS, type Prints } from './matches.ts';

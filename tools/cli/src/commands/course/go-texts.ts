@@ -1,5 +1,5 @@
 /* The README and the pages of a course in Go. Their prose comes from `docs`, where it's translated. */
-import { ANY_EDITION } from '@lockstep/grader/runs/class-edition';
+import { ANY_EDITION } from '@lockstep/grader/run/class-edition';
 import { REPO_ROOT, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';

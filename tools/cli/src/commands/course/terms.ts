@@ -9,8 +9,8 @@ import {
   type ReadConfig,
   type Results,
 } from '@lockstep/grader';
-import { describeAwarded, isAtStake } from '@lockstep/grader/points/remedies';
-import { ANY_EDITION } from '@lockstep/grader/runs/class-edition';
+import { describeAwarded, isAtStake } from '@lockstep/grader/score/remedies';
+import { ANY_EDITION } from '@lockstep/grader/run/class-edition';
 import { lockstepVersion, type Catalogue, type Choice } from '@lockstep/grader/terms';
 import { otherLanguage, testsOf, toJson } from '@lockstep/runs';
 import { suiteKey, type CourseTerms, type LabInfo, type PartInfo } from '@lockstep/test-harness/runner';

@@ -15,8 +15,8 @@ import {
   type Similarity,
   type SubmissionResult,
 } from '@lockstep/grader';
-import { describeHeld, heldRows } from '@lockstep/grader/points/held';
-import { describeRemedies } from '@lockstep/grader/points/remedies';
+import { describeHeld, heldRows } from '@lockstep/grader/settle/held';
+import { describeRemedies } from '@lockstep/grader/score/remedies';
 import { describeCoverage, describeGroup } from '@lockstep/grader/similarity/describe';
 import { groupsOf } from '@lockstep/grader/similarity/rings';
 import { fit, visibleText } from '@lockstep/test-harness/trace';

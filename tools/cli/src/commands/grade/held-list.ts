@@ -6,7 +6,7 @@ import {
   heldRows,
   howToSettle,
   type HeldGroup,
-} from '@lockstep/grader/points/held';
+} from '@lockstep/grader/settle/held';
 import { visibleText } from '@lockstep/test-harness/text';
 import { said, type Io } from '../../terminal/io.ts';
 

@@ -1,6 +1,6 @@
 import type { Preview, SubmissionResult } from '@lockstep/grader';
-import { heldRows } from '@lockstep/grader/points/held';
-import { lateLabel } from '@lockstep/grader/points/late';
+import { heldRows } from '@lockstep/grader/settle/held';
+import { lateLabel } from '@lockstep/grader/time/late';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { said, type Io } from '../../terminal/io.ts';
 import { count, renderTable } from '../../terminal/table.ts';

@@ -10,8 +10,8 @@ import {
   type SubmissionResult,
   type TestResult,
 } from '@lockstep/grader';
-import { isSearch } from '@lockstep/grader/config/search-plan';
-import { pageOf } from '@lockstep/grader/output/failure-pages';
+import { isSearch } from '@lockstep/grader/settings/search-plan';
+import { pageOf } from '@lockstep/grader/publish/folder/failure-pages';
 import { writeWhole } from '@lockstep/files';
 import {
   DATA_RACE,

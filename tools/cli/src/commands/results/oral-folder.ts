@@ -1,5 +1,5 @@
 import { renderAnswers, renderSheet, type Sheet } from '@lockstep/grader';
-import { REPORT, writeFailure } from '@lockstep/grader/output/failure-pages';
+import { REPORT, writeFailure } from '@lockstep/grader/publish/folder/failure-pages';
 import { writeWhole } from '@lockstep/files';
 import { safeFolderName, toJson } from '@lockstep/runs';
 import type { Failure } from '@lockstep/test-harness/trace';

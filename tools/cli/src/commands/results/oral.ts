@@ -1,5 +1,5 @@
 import { fullName, fullNameIn, type LabResult, type Question } from '@lockstep/grader';
-import { pageOf } from '@lockstep/grader/output/failure-pages';
+import { pageOf } from '@lockstep/grader/publish/folder/failure-pages';
 import { engine, ReferenceShelf, safeFolderName, testsOf } from '@lockstep/runs';
 import { describeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-import { otherVersions } from '@lockstep/grader/class/other-versions';
+import { otherVersions } from '@lockstep/grader/read/download/other-versions';
 import { engine, locateEntry, otherLanguage, testsOf, workFolder } from '@lockstep/runs';
 import { archiveOf, submittedFiles, withLayers } from '@lockstep/handouts/archive';
 import type { Sources } from '@lockstep/test-harness/load';

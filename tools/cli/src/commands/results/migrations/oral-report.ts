@@ -1,5 +1,5 @@
 /* The first oral checks kept their answers only in the teacher's copy, which a new check would overwrite. */
-import { REPORT } from '@lockstep/grader/output/failure-pages';
+import { REPORT } from '@lockstep/grader/publish/folder/failure-pages';
 import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 

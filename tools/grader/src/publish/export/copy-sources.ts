@@ -1,0 +1,90 @@
+import { writeWhole } from '@lockstep/files';
+import { languageOf, locateEntry, safeFolderName, type Engine } from '@lockstep/runs';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { stringify } from 'csv-stringify/sync';
+import { spreadsheetText } from '../../formats/spreadsheet-text.ts';
+import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
+import { matchClass } from '../../reconcile/match.ts';
+import type { Grading } from '../../read/grading.ts';
+import { handedInMs } from '../../reconcile/handed-in.ts';
+import type { Baseline } from '../../similarity/similarity.ts';
+import { plainCode } from '../../read/download/plain-code.ts';
+import type { Submission } from '../../read/download/submissions.ts';
+
+const PRIVATE = { isPrivate: true };
+
+/** Dolos requires a time for each file. */
+const NO_TIME = new Date(0).toISOString();
+
+/**
+ * Copies a class's sources for plagiarism checkers, except unchanged starter files. JPlag reads `submissions/` and
+ * uses `starter/` as its base code. Dolos reads `info.csv`. Both compare one language at a time, so Go has its own
+ * folder, such as `raft-go`.
+ *
+ * `grading` provides the students' names and times, and `baselines` adds the known code.
+ *
+ * @returns the number of submissions that had files to copy.
+ */
+export async function copySources(
+  engine: Pick<Engine, 'readSubmission'>,
+  submissions: readonly Submission[],
+  labs: readonly LabInfo[],
+  folder: string,
+  {
+    grading,
+    baselines,
+  }: { readonly grading?: Grading; readonly baselines?: ReadonlyMap<string, Baseline> } = {},
+): Promise<number> {
+  const lines: string[][] = [];
+  const written = new Set<string>();
+  const { identities } = matchClass(submissions, grading?.roster ?? []);
+  for (const lab of labs) {
+    const starter = await filesOf(engine, lab, { name: 'starter', path: join(lab.folder, 'starter') });
+    for (const [file, text] of starter) writeWhole(join(folder, lab.id, 'starter', file), text, PRIVATE);
+    const given = new Set(starter.values().map(plainCode));
+    const copy = (name: string, files: ReadonlyMap<string, string>, who: string, time = NO_TIME): boolean => {
+      const own = [...files].filter(([, text]) => !given.has(plainCode(text)));
+      for (const [file, text] of own) {
+        const path = `submissions/${safeFolderName(name)}/${file}`;
+        const group = isOtherSource(file) ? `${lab.id}-${LANGUAGE_FILES.id}` : lab.id;
+        writeWhole(join(folder, group, path), text, PRIVATE);
+        lines.push([group, path, spreadsheetText(who), spreadsheetText(time)]);
+      }
+      return own.length > 0;
+    };
+    for (const [submission, identity] of identities) {
+      const { name, handin, handedInAt, problem } = submission;
+      if (problem !== undefined) continue;
+      const who = identity.students.map((one) => one.name ?? one.id).join(', ') || name;
+      const ms = grading && handedInMs(identity, submission, grading);
+      const time = ms === undefined ? handedInAt : new Date(ms).toISOString();
+      if (copy(name, await filesOf(engine, lab, handin), who, time)) written.add(name);
+    }
+    for (const { name, title, files } of baselines?.get(lab.id)?.known ?? []) copy(name, files, title);
+  }
+  for (const id of new Set([...labs.map((lab) => lab.id), ...lines.map(([group = '']) => group)])) {
+    const own = lines.filter(([lab]) => lab === id).map(([, ...cells]) => cells);
+    writeWhole(
+      join(folder, id, 'info.csv'),
+      stringify([['filename', 'full_name', 'created_at'], ...own]),
+      PRIVATE,
+    );
+  }
+  return written.size;
+}
+
+/** The source files of a submission that belong to a lab. */
+async function filesOf(
+  engine: Pick<Engine, 'readSubmission'>,
+  lab: LabInfo,
+  handin: Submission['handin'],
+): Promise<ReadonlyMap<string, string>> {
+  if (!existsSync(handin.path)) return new Map();
+  const read = await engine.readSubmission(handin);
+  if (!read.ok) return new Map();
+  const language = await languageOf(read.sources);
+  if (language !== undefined) return language.ownFiles(lab, read.sources);
+  const { sources } = locateEntry(lab, read.sources);
+  return new Map([...(sources?.files ?? [])].filter(([file]) => /\.m?ts$/.test(file)));
+}

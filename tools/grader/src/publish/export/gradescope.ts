@@ -1,0 +1,87 @@
+import { count, shortPoints, sum, toJson } from '@lockstep/runs';
+import { visibleLines } from '@lockstep/test-harness/trace';
+import type { ManualResult, SubmissionResult } from '../../formats/results.ts';
+import type { Exported, ExportInput } from './export-input.ts';
+import { isHeld, whyNoScore } from './held.ts';
+import { explain, onlyRow, remarksOn, reportedItems, reportedTests, type ReportedTest } from './one-row.ts';
+import { homeCommand } from './home-commands.ts';
+import { circumstancesOf, summaryOf } from './summary.ts';
+
+/*
+ * Writes `results.json` for a Gradescope autograder. Hidden tests become visible after the due date, because
+ * Gradescope doesn't show the total while any test is hidden. The total is set explicitly, because it includes late
+ * penalties and overrides.
+ */
+
+/** Formats one submission's results for Gradescope. A held grade has only a message for the student. */
+export function toGradescope(input: ExportInput): Exported {
+  const row = onlyRow(input, 'A Gradescope autograder');
+  const why = whyNoScore(row, input.speech);
+  if (why === undefined) return { content: withScore(input, row), notes: [] };
+  const content = toJson({
+    output: visibleLines([NO_SCORE, ...problemsWithUpload(row)].join('\n')),
+    output_format: 'text',
+    visibility: 'visible',
+    stdout_visibility: 'hidden',
+  });
+  return { content, notes: isHeld(row) ? [] : [why] };
+}
+
+const NO_SCORE = 'This submission has no score yet. The course staff will review it.';
+
+/** A student can mend these by submitting again. The other doubts may name classmates or hidden tests. */
+function problemsWithUpload({ holds = [], labs }: SubmissionResult): Set<string> {
+  return new Set([
+    ...labs.flatMap(({ status, reason = [] }) =>
+      status === 'missing' || status === 'refused' ? reason : [],
+    ),
+    ...holds.flatMap(({ reason, text }) =>
+      reason === 'unreadable' || reason === 'unclear-files' ? text : [],
+    ),
+  ]);
+}
+
+function withScore({ results, times }: ExportInput, row: SubmissionResult): string {
+  const ms = times?.submissions.find(({ name }) => name === row.name)?.wallMs;
+  const tests = reportedTests(results, row);
+  // While tests are hidden, printing the total would reveal their points.
+  const isConcealed = tests.some(({ isHidden }) => isHidden);
+  const summary = isConcealed ? circumstancesOf(row) : [summaryOf(row)];
+  // Rounding the running total makes the rounded maxima add up.
+  const upTo = (end: number): number => shortPoints(sum(tests.slice(0, end).map(({ possible }) => possible)));
+  return toJson({
+    score: shortPoints(row.points),
+    ...(ms === undefined ? {} : { execution_time: Math.round(ms / 1000) }),
+    output: visibleLines(
+      [
+        ...summary,
+        `Graded with ${count(results.seeds, 'seed')} per test.`,
+        ...row.labs.flatMap(remarksOn),
+      ].join('\n'),
+    ),
+    output_format: 'text',
+    visibility: 'visible',
+    stdout_visibility: 'hidden',
+    tests: [
+      ...tests.map((test, i) => testOf(row, test, shortPoints(upTo(i + 1) - upTo(i)))),
+      ...reportedItems(row).map(itemOf),
+    ],
+  });
+}
+
+function itemOf({ id, points, possible }: ManualResult): object {
+  return { name: id, score: shortPoints(points), max_score: shortPoints(possible), visibility: 'visible' };
+}
+
+function testOf(row: SubmissionResult, test: ReportedTest, maximum: number): object {
+  const home = homeCommand(row, test);
+  const output = explain(row, test) + (home === undefined ? '' : `\n${home.purpose}: ${home.command}`);
+  return {
+    name: `${test.id}: ${test.title}`,
+    score: shortPoints(test.points - test.possible) === 0 ? maximum : shortPoints(test.points),
+    max_score: maximum,
+    status: test.result?.status === 'pass' ? 'passed' : 'failed',
+    ...(output === '' ? {} : { output: visibleLines(output), output_format: 'text' }),
+    visibility: test.isHidden ? 'after_due_date' : 'visible',
+  };
+}

@@ -1,0 +1,23 @@
+import type { SubmissionResult } from '../../formats/results.ts';
+import type { RosterEntry } from '../../formats/roster-entry.ts';
+import { dueInText } from '../../time/late.ts';
+import { parseMoment } from '../../time/moments.ts';
+import type { ExportInput } from './export-input.ts';
+
+/** True if a gradebook's row shows a submission that is newer than the graded one. */
+export function hasNewerWork(
+  { handedIn = '' }: RosterEntry,
+  { handedInAt, replacedTimes = [] }: SubmissionResult,
+  { results, times }: ExportInput,
+): boolean {
+  const [zone] = results.labs.flatMap(({ latePolicy }) => dueInText(latePolicy)?.zone ?? []);
+  const isAfter = (known: readonly string[], own: string): boolean => {
+    const [listedMs = -Infinity, ...knownMs] = [handedIn, ...known].map((text) => parseMoment(text, own));
+    return knownMs.every((ms) => ms === undefined || listedMs > ms);
+  };
+  // Without a late policy, the grader reads all times as UTC.
+  if (handedInAt !== undefined) return isAfter([handedInAt, ...replacedTimes], zone ?? 'Z');
+  // The work has no time, but it was handed in before we graded it.
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+  return times !== undefined && isAfter([times.startedAt], zone ?? timeZone);
+}

@@ -1,0 +1,164 @@
+import {
+  ADVICE_TITLE,
+  AWARDED,
+  describeAdvice,
+  describeDeduction,
+  describeRace,
+  describeRaceCheck,
+  describeSkipped,
+  usefulAdvice,
+} from '@lockstep/runs';
+import { formatMs } from '@lockstep/test-harness/text';
+import { describeFailure, headline } from '@lockstep/test-harness/trace';
+import { BadGrading } from '../../formats/bad-grading.ts';
+import { isSearch } from '../../settings/search-plan.ts';
+import type { ExportInput } from './export-input.ts';
+import { say } from '../report/language.ts';
+import type {
+  LabResult,
+  ManualResult,
+  Results,
+  SubmissionResult,
+  TestResult,
+} from '../../formats/results.ts';
+import { isHeld, whyNoScore } from './held.ts';
+import { hasNotRun, NOT_RUN } from '../report/cause.ts';
+
+/**
+ * Returns the only row of the results, for a format that has one score. Of a group, that may be one chosen member's.
+ *
+ * @throws {@link BadGrading} unless there is exactly one row, or if the teacher chose a row that has no score.
+ */
+export function onlyRow(
+  { results: { submissions }, isExcerpt, speech }: ExportInput,
+  format: string,
+): SubmissionResult {
+  const [only, ...others] = submissions;
+  if (only === undefined || others.length > 0) {
+    const count = submissions.length;
+    throw new BadGrading(
+      `${format} takes one submission, but the results have ${count}. Choose one with --student.`,
+    );
+  }
+  const [member, ...mates] = only.members ?? [];
+  const row = member !== undefined && mates.length === 0 ? member : only;
+  const refusal = isExcerpt === true ? whyNoScore(row, speech) : undefined;
+  if (refusal !== undefined) throw new BadGrading(refusal);
+  return row;
+}
+
+/** A test as it appears in an export. */
+export interface ReportedTest {
+  readonly lab: string;
+  readonly assignment?: string | undefined;
+  readonly id: string;
+  readonly part: string;
+  readonly title: string;
+  readonly about: string;
+  readonly isHidden: boolean;
+  readonly points: number;
+  readonly possible: number;
+  /** Absent if the lab couldn't be graded. */
+  readonly result?: TestResult;
+}
+
+/** Lists all tests of the grading in order. Tests of labs that didn't run are included, so the points add up. */
+export function reportedTests(results: Results, row: SubmissionResult): readonly ReportedTest[] {
+  return results.labs.flatMap((lab) => {
+    const own = row.labs.find((one) => one.lab === lab.id);
+    const tests = own?.ownTests ?? lab.tests;
+    const applicable = tests.filter((test) => own?.skippedTests?.some(({ id }) => id === test.id) !== true);
+    return applicable.map((test): ReportedTest => {
+      const result = own?.tests.find(({ id }) => id === test.id);
+      return {
+        lab: lab.id,
+        assignment: results.assignment,
+        id: test.id,
+        part: test.part,
+        title: test.title,
+        about: test.about,
+        isHidden: test.hidden === true,
+        points: result?.points ?? 0,
+        possible: result?.possible ?? test.points,
+        ...(result === undefined ? {} : { result }),
+      };
+    });
+  });
+}
+
+/** Lists the items that a person grades and that count toward the row's maximum. */
+export function reportedItems({ labs }: SubmissionResult): ManualResult[] {
+  return labs.flatMap(({ manual = [] }) => manual).filter(({ isPending }) => isPending !== true);
+}
+
+/** Returns the lines about a lab besides its tests: warnings, skipped tests, data races and advice. */
+export function remarksOn({
+  warnings = [],
+  skippedTests = [],
+  advice: missed,
+  raceCheck,
+}: LabResult): string[] {
+  const advice = usefulAdvice(missed);
+  return [
+    ...[...warnings, ...describeSkipped(skippedTests)].map((line) => say(line)),
+    ...(raceCheck === undefined ? [] : [say(describeRaceCheck(raceCheck))]),
+    ...(raceCheck?.races ?? []).map((race) => `- ${describeRace(race, say).replace('\n', '\n  ')}`),
+    ...(advice.length === 0 ? [] : [say(ADVICE_TITLE)]),
+    ...advice.map((one) => `- ${describeAdvice(one, say)}`),
+  ];
+}
+
+/**
+ * Explains why a test lost points, or returns an empty string. Students may see this text. For a hidden test it names
+ * only the property and the time, unless the teacher shows hidden failures.
+ */
+export function explain(row: SubmissionResult, { lab, result, isHidden }: ReportedTest): string {
+  const own = row.labs.find((one) => one.lab === lab);
+  if (isHeld(row)) return 'Not graded.';
+  if (result === undefined) return own?.reason ?? '';
+  const cause =
+    isHidden && result.failure?.seed === undefined && !hasNotRun(result)
+      ? explainHidden(result)
+      : explainShown(result);
+  const deduction = own?.deductions?.find(({ test }) => test === result.id);
+  const why = deduction === undefined ? cause : `${cause}\n${say(describeDeduction(deduction))}`;
+  if (own?.ceiling?.test !== result.id) return why;
+  const { property, percent } = own.ceiling;
+  return `${why}\nThe safety violation in this test (${property}) caps the lab at ${percent} % of its points.`;
+}
+
+function byTeacher(override: TestResult['override']): string[] {
+  if (override === undefined) return [];
+  const { note } = override;
+  return [note === undefined ? 'Your teacher set these points.' : `Your teacher set these points: ${note}`];
+}
+
+function explainShown(result: TestResult): string {
+  const { failure, note, override, passed, runs, skipped } = result;
+  if (hasNotRun(result))
+    return [...byTeacher(override), NOT_RUN, ...(note === AWARDED ? [note] : [])].join('\n');
+  const lines = [
+    ...byTeacher(override),
+    ...(failure === undefined ? [] : reportLines(failure)),
+    ...(failure === undefined || isSearch(result.id) ? [] : [`${passed} of ${runs + skipped} seeds passed.`]),
+    ...(failure?.stack === undefined ? [] : [failure.stack]),
+    ...(note === undefined ? [] : [note]),
+  ];
+  return lines.join('\n');
+}
+
+function reportLines(verdict: NonNullable<TestResult['failure']>): string[] {
+  const { name, summary, rows, rule } = describeFailure({ verdict, seed: verdict.seed }, say);
+  const evidence = rows.map(({ atMs, text }) => (atMs === undefined ? text : `${formatMs(atMs)}: ${text}`));
+  return [`${name}: ${summary}`, ...evidence, ...(rule === undefined ? [] : [rule])];
+}
+
+function explainHidden({ failure, note, override, passed, runs, skipped }: TestResult): string {
+  const byHand = byTeacher(override);
+  if (note === AWARDED) byHand.push(note);
+  if (failure === undefined) return byHand.join('\n');
+  const when = failure.atMs === undefined ? '' : `, at ${formatMs(failure.atMs)}`;
+  return [...byHand, `${headline(failure)}${when}`, `${passed} of ${runs + skipped} seeds passed.`].join(
+    '\n',
+  );
+}

@@ -1,0 +1,76 @@
+import { visibleText } from '@lockstep/test-harness/trace';
+import type { VNode } from 'preact';
+import { fullName } from '../../formats/row-names.ts';
+import type { Results } from '../../formats/results.ts';
+import {
+  describeHeld,
+  describeWouldGet,
+  groupHeld,
+  heldRows,
+  howToSettle,
+  type HeldGroup,
+} from '../../settle/held.ts';
+import { anchorOf, say } from './language.ts';
+
+/** A group with more students than this is folded, so that the other reasons stay in view. */
+const MOST_OPEN = 8;
+
+/** The held grades, grouped by reason, each with the step that settles it. */
+export function HeldGrades({ results }: { readonly results: Results }): VNode | null {
+  const groups = groupHeld(results.submissions);
+  if (groups.length === 0) return null;
+  return (
+    <section class="held">
+      <h2>{say(describeHeld(heldRows(results.submissions)))}</h2>
+      <p class="soft">{withCode(howToSettle(groups, results.assignment).map(say).join(' '))}</p>
+      <ol>
+        {groups.map((group) => (
+          <Group group={group} />
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function Group({ group: { title, text, advice, grades, accept } }: { readonly group: HeldGroup }): VNode {
+  const students = (
+    <ul>
+      {grades.map(({ row, texts }) => (
+        <li>
+          <a href={`#${anchorOf(row.name)}`}>{visibleText(fullName(row))}</a>{' '}
+          <span class="soft">{say(describeWouldGet(row))}</span>
+          {texts.map((one) => (
+            <p>{visibleText(say(one))}</p>
+          ))}
+        </li>
+      ))}
+    </ul>
+  );
+  return (
+    <li class="failure odd">
+      <h3>{say(title)}</h3>
+      {text !== undefined && <p>{visibleText(say(text))}</p>}
+      {grades.length <= MOST_OPEN ? (
+        students
+      ) : (
+        <details>
+          <summary>{say(`${grades.length} students`)}</summary>
+          {students}
+        </details>
+      )}
+      <p>
+        <strong>{say('To settle:')}</strong> {withCode(visibleText(say(advice)))}
+      </p>
+      {accept !== undefined && (
+        <p class="soft">
+          {say('Or accept these points:')} <code>{visibleText(accept)}</code>
+        </p>
+      )}
+    </li>
+  );
+}
+
+/** Messages put the names of settings in backticks. */
+function withCode(text: string): (string | VNode)[] {
+  return text.split('`').map((part, i) => (i % 2 === 0 ? part : <code>{part}</code>));
+}

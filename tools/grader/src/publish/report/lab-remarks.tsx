@@ -1,0 +1,57 @@
+import {
+  ADVICE_TITLE,
+  describeAdvice,
+  describeRace,
+  describeRaceCheck,
+  describeSkipped,
+  usefulAdvice,
+} from '@lockstep/runs';
+import { visibleText } from '@lockstep/test-harness/trace';
+import type { VNode } from 'preact';
+import type { LabResult } from '../../formats/results.ts';
+import { say } from './language.ts';
+
+/** The facts about a submission in another language besides its tests. */
+export function LabRemarks({ result }: { readonly result: LabResult }): VNode {
+  const { dialect, warnings = [], skippedTests = [], raceCheck } = result;
+  const advice = usefulAdvice(result.advice);
+  return (
+    <>
+      {warnings.map((warning) => (
+        <div class="failure odd">
+          <p>{visibleText(say(warning))}</p>
+        </div>
+      ))}
+      {raceCheck !== undefined && <p>{visibleText(say(describeRaceCheck(raceCheck)))}</p>}
+      {raceCheck?.races.map((race) => (
+        <div class="failure odd">
+          {describeRace(race, say)
+            .split('\n')
+            .map((line) => (
+              <p>{visibleText(line)}</p>
+            ))}
+        </div>
+      ))}
+      {advice.length > 0 && (
+        <>
+          <p>{say(ADVICE_TITLE)}</p>
+          <ul>
+            {advice.map((one) => (
+              <li>{describeAdvice(one, say)}</li>
+            ))}
+          </ul>
+        </>
+      )}
+      {dialect !== undefined && (
+        <p class="soft">
+          {say(
+            `Written in Go, for MIT's interface of ${dialect.edition}. The compiler was ${dialect.compiler}.`,
+          )}
+        </p>
+      )}
+      {describeSkipped(skippedTests).map((line) => (
+        <p class="soft">{say(line)}</p>
+      ))}
+    </>
+  );
+}

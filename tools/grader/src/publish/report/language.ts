@@ -1,0 +1,102 @@
+import { shortPoints } from '@lockstep/runs';
+import type { Sentence } from '@lockstep/test-harness/trace';
+import type { RunView } from '@lockstep/viewer';
+import { visibleText } from '@lockstep/test-harness/trace';
+import { createHash } from 'node:crypto';
+import { deductorInText, dueInText } from '../../time/late.ts';
+import { formatTime } from '../../time/moments.ts';
+import type { SubmissionResult, TestResult } from '../../formats/results.ts';
+import type { Results } from '../../formats/results.ts';
+
+/** A language for pages other than English. */
+export interface PageSpeech {
+  /** The HTML language tag, such as `zh-CN`. */
+  readonly tag: string;
+  readonly say: (text: string | Sentence) => string;
+  /** Translates the page of a run. */
+  readonly sayRun: (view: RunView) => RunView;
+}
+
+/** The language of the page being rendered. Rendering is synchronous, so a module variable is safe. */
+let speech: PageSpeech | undefined;
+
+/** Renders a page in the given language. */
+export function speaking(given: PageSpeech | undefined, makePage: () => string): string {
+  speech = given;
+  try {
+    return makePage();
+  } finally {
+    speech = undefined;
+  }
+}
+
+/** Translates a sentence into the language of the page being rendered. */
+export function say(text: string | Sentence): string {
+  return speech?.say(text) ?? String(text);
+}
+
+/** Formats `3 of 5` or `of 5`. Other languages use `3/5`, which needs no translation. */
+export function outOf(all: string | number, n?: string | number): string {
+  if (speech !== undefined) return `${n ?? ''}/${all}`;
+  return n === undefined ? `of ${all}` : `${n} of ${all}`;
+}
+
+/** The HTML language tag of the page being rendered. */
+export function languageTag(): string {
+  return speech?.tag ?? 'en';
+}
+
+/** Formats points with at most two decimals. */
+export function formatPoints(points: number): string {
+  return String(shortPoints(points));
+}
+
+/** Says what a test's failure cost, apart from any deduction or ceiling. */
+export function describeCost({ points, possible }: Pick<TestResult, 'points' | 'possible'>): string {
+  const lost = shortPoints(shortPoints(possible) - shortPoints(points));
+  return lost > 0 ? `lost ${lost} of ${formatPoints(possible)} points` : 'lost no points';
+}
+
+/** The names of a submission's students, if any are known. */
+export function peopleOf({ students = [] }: SubmissionResult): string | undefined {
+  const names = students.flatMap(({ name }) => name ?? []);
+  return names.length === 0 ? undefined : visibleText(names.join(', '));
+}
+
+/** Formats an interval as percentages: `39–89 %`. */
+export function formatInterval({ low, high }: TestResult['interval']): string {
+  return `${Math.round(low * 100)}–${Math.round(high * 100)} %`;
+}
+
+/** A valid HTML anchor for any name. */
+export function anchorOf(name: string): string {
+  return `s-${createHash('sha256').update(name).digest('hex').slice(0, 10)}`;
+}
+
+/** Says when the work was handed in, in the course's time zone, if that is known. */
+export function describeHandedIn({ handedInAt = '' }: SubmissionResult, results?: Results): string[] {
+  const [due] = (results?.labs ?? []).flatMap(({ latePolicy }) => dueInText(latePolicy) ?? []);
+  const ms = Date.parse(handedInAt);
+  return Number.isNaN(ms) ? [] : [`Handed in at ${formatTime(ms, due?.zone)}.`];
+}
+
+/** Says when each lab was due. Results don't store a student's own deadline. */
+export function describeDue({ labs, assignment }: Results): string[] {
+  return labs.flatMap(({ id, latePolicy }) => {
+    const due = dueInText(latePolicy);
+    if (due === undefined) return [];
+    const name = assignment ?? id;
+    return [
+      `Without an extension, ${name} was due at ${formatTime(due.dueMs, due.zone)}.`,
+      ...(deductorInText(latePolicy) === 'platform'
+        ? [`These points for ${name} are before any late penalty. The gradebook deducts that.`]
+        : []),
+    ];
+  });
+}
+
+/** The title of a page about these results. */
+export function titlesOf({ labs, assignment }: Results): string {
+  const titles = labs.map((lab) => say(lab.title)).join(', ');
+  return assignment === undefined ? titles : `${assignment}: ${titles}`;
+}

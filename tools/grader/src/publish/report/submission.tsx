@@ -1,0 +1,271 @@
+import { describeCeiling, describeDeduction } from '@lockstep/runs';
+import { formatMs } from '@lockstep/test-harness/text';
+import { visibleText } from '@lockstep/test-harness/trace';
+import type { VNode } from 'preact';
+import { nameOfItem } from '../../settings/manual-items.ts';
+import { isSearch } from '../../settings/search-plan.ts';
+import { describeCappedPoints } from '../../settle/apply-ceiling.ts';
+import { adjustmentsOf, formatArithmetic } from '../../settle/arithmetic.ts';
+import { givenItems } from '../../settle/manual-points.ts';
+import { hasScore } from '../../score/has-score.ts';
+import { describeDaysLeft } from '../../time/term-needs.ts';
+import type {
+  LabResult,
+  ManualResult,
+  Results,
+  SubmissionResult,
+  TestResult,
+} from '../../formats/results.ts';
+import { timeLate } from '../../time/late.ts';
+import { FailureText } from './failure-text.tsx';
+import { LabRemarks } from './lab-remarks.tsx';
+import {
+  outOf,
+  say,
+  anchorOf,
+  describeCost,
+  describeHandedIn,
+  formatInterval,
+  formatPoints,
+  peopleOf,
+} from './language.ts';
+import { later } from './later.tsx';
+import { pageOf } from './matrix.tsx';
+import { causeOf, forTeacher, hasNotRun, NOT_RUN } from './cause.ts';
+
+interface RowProps {
+  readonly results: Results;
+  readonly submission: SubmissionResult;
+}
+
+interface SectionProps extends RowProps {
+  /** Defer the section until the reader opens it. */
+  readonly isLater: boolean;
+}
+
+/** One submission's details: what failed and why, grouped by kind of failure. */
+export function SubmissionSection({ results, submission, isLater }: SectionProps): VNode {
+  const frame = { class: 'submission', id: anchorOf(submission.name) };
+  const content = <Scores results={results} submission={submission} />;
+  if (!isLater) return <section {...frame}>{content}</section>;
+  return <section {...frame} dangerouslySetInnerHTML={{ __html: later(content) }} />;
+}
+
+function Scores({ results, submission }: RowProps): VNode {
+  const share = submission.possible === 0 ? 0 : Math.min(1, submission.points / submission.possible);
+  const people = peopleOf(submission);
+  const adjustments = submission.status === 'graded' ? adjustmentsOf(submission) : [];
+  const arithmetic = formatArithmetic(submission.points, adjustments, say);
+  return (
+    <>
+      <header>
+        <h3>
+          {people ?? visibleText(submission.name)}
+          {people !== undefined && <span class="soft id"> {visibleText(submission.name)}</span>}
+        </h3>
+        <span>
+          <span class="bar" aria-hidden="true">
+            <i style={`width:${(share * 100).toFixed(1)}%`} />
+          </span>
+          {submission.status === 'not-graded'
+            ? say('held')
+            : say(`${formatPoints(submission.points)} of ${formatPoints(submission.possible)} points`)}
+        </span>
+      </header>
+      {arithmetic !== '' && <p class="arithmetic">{arithmetic}</p>}
+      {submission.holds?.map(({ text, advice }) => (
+        <div class="failure odd">
+          <p>{visibleText(say(text))}</p>
+          <p>{visibleText(say(advice))}</p>
+        </div>
+      ))}
+      <Remarks results={results} submission={submission} />
+      {submission.labs.map((result) => (
+        <LabSection
+          result={result}
+          hasOthers={submission.labs.length > 1}
+          isHeld={submission.status === 'not-graded'}
+        />
+      ))}
+    </>
+  );
+}
+
+/** Explains lateness and overrides, and shows the notes for the teacher. */
+function Remarks({ results, submission }: RowProps): VNode | null {
+  const { late, override, notes = [] } = submission;
+  const { unit = 'day' } = submission.termLateDays ?? {};
+  const remarks = [
+    ...describeHandedIn(submission, results),
+    ...(late === undefined ? [] : [override === undefined ? describeLate(late) : `${timeLate(late)} late.`]),
+    ...(late?.termDays === undefined
+      ? []
+      : [`This used ${late.termDays} of the term's late ${unit}s, which leaves ${late.termDaysLeft ?? 0}.`]),
+    ...describeDaysLeft(submission),
+    ...(override === undefined ? [] : [describeOverride('the total', submission.points, override)]),
+    ...notes,
+  ];
+  return remarks.length === 0 ? null : (
+    <p class="soft">{remarks.map((remark) => visibleText(say(remark))).join(' ')}</p>
+  );
+}
+
+function describeLate(lateness: NonNullable<SubmissionResult['late']>): string {
+  const { factor, before, hours: all = lateness.days, chargedHours: charged = lateness.charged } = lateness;
+  const late = `${timeLate(lateness)} late`;
+  if (factor === 1) return `${late}, with no penalty.`;
+  if (factor === 0)
+    return `${late}, past the last accepted day: all ${formatPoints(before)} points are lost.`;
+  const kept = `${formatPoints(factor * 100)} % of ${formatPoints(before)} points remain`;
+  return charged === all ? `${late}: ${kept}.` : `${late}, ${charged} with a penalty: ${kept}.`;
+}
+
+function describeOverride(
+  what: string,
+  points: number,
+  { earned, reason }: NonNullable<TestResult['override']>,
+): string {
+  return `Override: ${what} gets ${formatPoints(points)} instead of ${formatPoints(earned)} points (${reason}).`;
+}
+
+function describeItem(item: ManualResult): string {
+  const [name, points, possible] = [nameOfItem(item), formatPoints(item.points), formatPoints(item.possible)];
+  const { reason = '' } = item.override ?? {};
+  return reason === ''
+    ? `The item ${name} gets ${points} of ${possible} points.`
+    : `The item ${name} gets ${points} of ${possible} points (${reason}).`;
+}
+
+function LabSection({
+  result,
+  hasOthers,
+  isHeld,
+}: {
+  readonly result: LabResult;
+  readonly hasOthers: boolean;
+  readonly isHeld: boolean;
+}): VNode {
+  const failed = result.tests.filter((test) => test.status === 'fail' && !hasNotRun(test));
+  const noted = result.tests.filter(({ note }) => note !== undefined);
+  const byHand = [
+    ...(result.override === undefined ? [] : [describeOverride(result.lab, result.points, result.override)]),
+    ...result.tests.flatMap(({ id, points, override }) =>
+      override === undefined ? [] : [describeOverride(id, points, override)],
+    ),
+    ...givenItems(result).map(describeItem),
+  ];
+  return (
+    <div>
+      {hasOthers && (
+        <p>
+          <strong>{result.lab}</strong>: {outOf(formatPoints(result.possible), formatPoints(result.points))}
+        </p>
+      )}
+      {/* A hold has already given the reason of a lab without a score. */}
+      {result.reason !== undefined && (hasScore(result) || !isHeld) && (
+        <div class="failure odd">
+          {say(result.reason)
+            .split('\n')
+            .map((line) => (
+              <p>{visibleText(line)}</p>
+            ))}
+        </div>
+      )}
+      {result.deductions?.map((one) => (
+        <p>{visibleText(say(describeDeduction(one)))}</p>
+      ))}
+      {result.ceiling !== undefined && (
+        <div class="failure">
+          <p>{visibleText(say(describeCeiling(result.ceiling)))}</p>
+          <p>{say(describeCappedPoints(result, result.ceiling))}</p>
+        </div>
+      )}
+      {byHand.map((text) => (
+        <p>{visibleText(say(text))}</p>
+      ))}
+      {result.status === 'graded' && result.tests.every(({ status }) => status === 'pass') && (
+        <p class="soft">{say('All tests passed with every seed.')}</p>
+      )}
+      {grouped(failed).map((group) => (
+        <FailureGroup tests={group} />
+      ))}
+      <NotRun tests={result.tests.filter(hasNotRun)} />
+      {noted.map(({ id, note }) => (
+        <div class="failure odd">
+          <p>
+            <code>{id}</code>: {visibleText(say(note ?? ''))}
+          </p>
+        </div>
+      ))}
+      <LabRemarks result={result} />
+    </div>
+  );
+}
+
+function NotRun({ tests }: { readonly tests: readonly TestResult[] }): VNode | null {
+  if (tests.length === 0) return null;
+  return (
+    <div class="failure odd">
+      <p>{say(NOT_RUN)}</p>
+      <ul class="tests">
+        {tests.map(({ id }) => (
+          <li>{id}</li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+/** Tests that failed for the same reason probably share one bug. */
+function grouped(failed: readonly TestResult[]): TestResult[][] {
+  const groups = Map.groupBy(failed, ({ failure }) =>
+    failure === undefined ? '' : `${failure.kind} ${failure.property} ${causeOf(failure)}`,
+  );
+  return [...groups.values()];
+}
+
+function FailureGroup({ tests }: { readonly tests: readonly TestResult[] }): VNode | null {
+  const [first] = tests;
+  const failure = first?.failure && forTeacher(first.failure);
+  if (first === undefined || failure === undefined) return null;
+  const where = failure.node === undefined ? '' : ` on ${failure.node}`;
+  const when = failure.atMs === undefined ? '' : ` at ${formatMs(failure.atMs)}`;
+  const seed = failure.seed === undefined ? '' : `, seed ${failure.seed}`;
+  return (
+    <div class="failure">
+      <h4>
+        {say(causeOf(failure))} {failure.property !== 'check' && <Kind kind={failure.kind} />}
+      </h4>
+      <FailureText failure={{ verdict: failure, seed: failure.seed }} />
+      <p class="soft">{say(`Seen in ${first.id}${where}${when}${seed}.`)}</p>
+      {failure.artefact !== undefined && (
+        <p class="soft">
+          {say("To replay the run, from this report's folder:")}{' '}
+          <code>npx lockstep replay {failure.artefact}</code>
+        </p>
+      )}
+      <ul class="tests">
+        {tests.map((test) => (
+          <FailedTest test={test} />
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+/** Shows the kind of failure unless the headline already does. */
+function Kind({ kind }: { readonly kind: string }): VNode | null {
+  return ['safety', 'liveness', 'budget'].includes(kind) ? <span class="tag">{say(kind)}</span> : null;
+}
+
+function FailedTest({ test }: { readonly test: TestResult }): VNode {
+  const artefact = test.failure && forTeacher(test.failure).artefact;
+  const seeds = say(`${test.passed} of ${test.runs + test.skipped} seeds`);
+  const share = `${seeds}, ${formatInterval(test.interval)}`;
+  return (
+    <li>
+      {artefact === undefined ? test.id : <a href={pageOf(artefact)}>{test.id}</a>}{' '}
+      {isSearch(test.id) ? say(`found in run ${test.runs}`) : share}; {say(describeCost(test))}
+    </li>
+  );
+}

@@ -1,0 +1,46 @@
+import { squeeze, withoutZeros, wordsOf } from '@lockstep/runs';
+import { findInRoster, type Roster, type RosterEntry } from '../read/lists/roster.ts';
+import type { Submission } from '../formats/submission.ts';
+
+/** Finds the members of the group that a submission is named after. */
+export class Groups {
+  readonly #roster: Roster;
+  readonly #members = new Map<string, RosterEntry[]>();
+  readonly #titles: ReadonlySet<string>;
+
+  constructor(submissions: readonly Submission[], roster: Roster) {
+    this.#roster = roster;
+    this.#titles = new Set(submissions.map(titleOf));
+    for (const entry of roster) {
+      const title = squeeze(entry.group ?? '');
+      if (title !== '') this.#members.getOrInsert(title, []).push(entry);
+    }
+  }
+
+  /** Moodle names a group's submission after the group. Canvas does too, and adds the number of one member. */
+  membersOf(submission: Submission): readonly RosterEntry[] {
+    const { platform, students } = submission;
+    if (platform === 'Gradescope' || students.length > 1) return [];
+    const title = titleOf(submission);
+    const members = this.#members.get(title) ?? this.#withoutZeros(title);
+    if (platform !== 'Canvas' || members.length === 0) return members;
+    const sender = findInRoster(this.#roster, [students[0]?.id ?? '']);
+    if (sender?.name === undefined || members.includes(sender)) return members;
+    // A student who has no group submits under their own name, which could also be the name of a group.
+    return wordsOf(sender.name).every((word) => title.includes(word)) ? [] : members;
+  }
+
+  /** A spreadsheet turns group 0429 into 429. Groups that already have an exact match are skipped. */
+  #withoutZeros(title: string): readonly RosterEntry[] {
+    const [only, ...others] = [...this.#members].filter(
+      ([name]) => !this.#titles.has(name) && withoutZeros(name) === withoutZeros(title),
+    );
+    return only !== undefined && others.length === 0 ? only[1] : [];
+  }
+}
+
+/** Brightspace puts the name of the member who handed in after the group's name. */
+function titleOf({ name, platform, students: [person] }: Submission): string {
+  const title = person?.name ?? name;
+  return squeeze(platform === 'Brightspace' ? title.replace(/ - .*/, '') : title);
+}

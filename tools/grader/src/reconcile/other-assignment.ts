@@ -1,0 +1,42 @@
+/* Until the other assignment is graded, only the names and times of a download show that it belongs there. */
+import { squeeze } from '@lockstep/runs';
+import type { Assignment } from '../settings/assignments.ts';
+import type { Grading } from '../read/grading.ts';
+import { handedInMs } from './handed-in.ts';
+import type { MatchedClass } from './match.ts';
+
+/** One or two students may well be a week early or late. */
+const LEAST_UPLOADS = 3;
+
+/** Checks for a download whose title or times fit another assignment of the term. */
+export function doubtOnOtherAssignment(
+  assignment: Assignment,
+  assignments: readonly Assignment[],
+  grading: Grading,
+  matched: MatchedClass,
+): string[] {
+  const uploads = [...matched.identities];
+  const titles = uploads.flatMap(([{ platform, exportName = '' }]) =>
+    platform === 'Blackboard' ? squeeze(exportName.split('_')[0] ?? '') : [],
+  );
+  const times = uploads.flatMap(([one, identity]) => handedInMs(identity, one, grading) ?? []);
+  const fits = (other: Assignment): boolean => {
+    if (titles.includes(squeeze(assignment.name))) return false;
+    if (titles.includes(squeeze(other.name))) return true;
+    const nearer = times.filter((timeMs) => isTimeOf(other, assignment, timeMs));
+    return nearer.length >= LEAST_UPLOADS && nearer.length * 2 > uploads.length;
+  };
+  const other = assignments.find(fits);
+  if (other === undefined) return [];
+  return [
+    `The names or times of these submissions fit ${other.name}. Download those of ${assignment.name}, and ` +
+      `check that the class list is this assignment's. If they count for ${assignment.name}, add ` +
+      `"accept: { same-uploads: all }" to it in grading.yaml.`,
+  ];
+}
+
+/** Students hand in shortly before a deadline. Before ours has passed, the few who have are early anyway. */
+function isTimeOf(other: Assignment, own: Assignment, timeMs: number): boolean {
+  if (other.dueMs < own.dueMs) return timeMs <= other.dueMs && own.dueMs < Date.now();
+  return Math.abs(other.dueMs - timeMs) < Math.abs(own.dueMs - timeMs) && timeMs <= other.dueMs;
+}

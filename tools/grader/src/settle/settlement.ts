@@ -1,0 +1,440 @@
+import { deduct, roundPoints, shortPoints, sum } from '@lockstep/runs';
+import { doubtOnDraft, doubtUntil } from '../reconcile/evidence.ts';
+import { handedInMs } from '../reconcile/handed-in.ts';
+import type { Identity } from '../reconcile/match.ts';
+import type { Person, Submission } from '../read/download/submissions.ts';
+import type { Grading } from '../read/grading.ts';
+import type { Override } from '../read/lists/overrides.ts';
+import { hold, type Hold } from '../formats/holds.ts';
+import { isSamePerson } from '../read/lists/term-days.ts';
+import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
+import { answerDoubts, type Accepted } from './accept.ts';
+import { applyCeiling } from './apply-ceiling.ts';
+import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from '../time/late.ts';
+import { deductionsOf } from '../score/deductions.ts';
+import { hasScore } from '../score/has-score.ts';
+import { doubtsOnManualPoints, withManualPoints } from './manual-points.ts';
+import { needOf, spendDays, type Need } from '../time/term-needs.ts';
+import { keysOfRow } from '../formats/row-names.ts';
+import { isManual, worthOf } from './override-worth.ts';
+import { misfitOverrides, outdatedOverrides, unansweredBy } from './override-doubts.ts';
+import { doubtOnDownload, doubtOnEarlyDownload, doubtsOnBrokenUpload } from './download-doubts.ts';
+import { doubtOnMissing } from './missing-work.ts';
+import { doubtsOnTime } from '../reconcile/time-doubts.ts';
+import { situationsOf, standingsOf, type Standing } from './situation.ts';
+import { doubtOnOthers, isMoot, isOverridden } from './work-doubts.ts';
+
+/** What we know about a submission besides its code. */
+export interface HandedIn extends Pick<
+  Submission,
+  | 'holds'
+  | 'handedInAt'
+  | 'handedIn'
+  | 'extendedTo'
+  | 'classDue'
+  | 'isMarkedLate'
+  | 'notes'
+  | 'routineNotes'
+  | 'exportName'
+  | 'commit'
+  | 'platform'
+> {
+  /** True if the student has no submission. */
+  readonly isAbsent?: true;
+  /** True if the download marks anybody's work as late. */
+  readonly hasLateMarks?: boolean;
+  /** Other submissions by the same students. */
+  readonly others?: readonly string[];
+  /** The time of a clone's last commit, in ms since 1970. */
+  readonly committedMs?: number | undefined;
+  /** The class's download is from this time or earlier, in ms since 1970. */
+  readonly downloadedMs?: number | undefined;
+  /** When the grading began, in ms since 1970. Every doubt is judged at this time. */
+  readonly nowMs: number;
+  /** False if one submission is graded by itself, as in an autograder, which the platform runs for each upload. */
+  readonly isClass: boolean;
+  /** The students' row in the last grading. */
+  readonly earlier?: SubmissionResult | undefined;
+  /** The doubts that the teacher has settled under `accept`. */
+  readonly accepted?: readonly Accepted[];
+}
+
+/** What may differ between the members of a group. */
+interface Share {
+  readonly overrides: readonly Override[];
+  /** The term's late days that are left before this assignment. */
+  readonly termDays: number;
+  readonly students: readonly Person[];
+  /** The targets that each member has their own points for, so that the group's row needs none. */
+  readonly setApart: readonly string[];
+  /** Doubts on whether the group's overrides apply to these students. */
+  readonly unscoped: readonly Hold[];
+}
+
+/** Settles one row: a student's, a group's, or that of one of its members. */
+export class Settlement {
+  /** Where the term's late days would save points. */
+  readonly needs: Need[] = [];
+  readonly #identity: Identity;
+  readonly #handin: HandedIn;
+  readonly #grading: Grading;
+  readonly #share: Share;
+  /** The submission time in ms since 1970, if known. */
+  readonly #time: number | undefined;
+
+  /** The term's late days that each due date uses. */
+  readonly #covered = new Map<number, number>();
+
+  constructor(identity: Identity, handin: HandedIn, grading: Grading, share: Share) {
+    this.#identity = identity;
+    this.#handin = handin;
+    this.#grading = grading;
+    this.#share = share;
+    this.#time = handedInMs(identity, handin, grading);
+  }
+
+  settle(result: SubmissionResult, remarks: readonly string[]): SubmissionResult {
+    const scored = this.#score(result);
+    const targets = this.#share.overrides.map(({ target }) => target);
+    const standings = standingsOf(targets, scored, this.#earlier, this.#grading);
+    const doubts = this.#doubts(scored, result, standings);
+    const { open, settled, marks } = answerDoubts(doubts, this.#handin.accepted ?? [], scored, this.#earlier);
+    const givenFor = situationsOf(standings, this.#earlier);
+    const { routineNotes = [] } = this.#handin;
+    const notes = [
+      ...new Set([
+        ...routineNotes,
+        ...this.#notes(result),
+        ...remarks,
+        ...(scored.labs.some((lab) => lab.status === 'graded') ? this.#notesOnTime() : []),
+        ...settled.map(({ text }) => `Accepted: ${text}`),
+      ]),
+    ];
+    return {
+      ...scored,
+      ...(open.length > 0 && { status: 'not-graded', holds: [...open] }),
+      ...(Object.keys(givenFor).length > 0 && { givenFor }),
+      ...(Object.keys(marks).length > 0 && { accepted: marks }),
+      ...(notes.length > 0 && { notes }),
+      ...(routineNotes.length > 0 && { routineNotes: [...new Set(routineNotes)] }),
+      labs: scored.labs.map((lab) => this.#reviewed(lab, result, standings, settled)),
+    };
+  }
+
+  /** Returns the row as it would be without any doubt. */
+  #score({ name, labs: given }: SubmissionResult): SubmissionResult {
+    const { students } = this.#identity;
+    const known = keysOfRow({ name, students: [...students] });
+    const aliases = [...this.#identity.keys].filter((key) => !known.includes(key)).sort();
+    const { exportName, isAbsent, commit } = this.#handin;
+    const settled = given.map((lab) => this.#settleLab(lab));
+    const used = this.#useTermDays(settled);
+    const labs = settled.map((lab) => this.#withLateness(lab));
+    const before = roundPoints(sum(labs.map(({ points }) => points)));
+    const late = this.#lateness(labs);
+    const earned = roundPoints(before * (late?.factor ?? 1));
+    const final = this.#overrideOf('total');
+    return {
+      name,
+      ...(students.length === 0 ? {} : { students: [...students] }),
+      ...(aliases.length === 0 ? {} : { aliases }),
+      status: 'graded',
+      ...(isAbsent && { isAbsent }),
+      ...(this.#time === undefined ? {} : { handedInAt: new Date(this.#time).toISOString() }),
+      ...(exportName === undefined ? {} : { exportName }),
+      ...(commit && { commit }),
+      ...(late === undefined || late.days === 0 ? {} : { late: { ...late, ...used, before } }),
+      ...(final === undefined ? {} : { override: recordOf(final, earned) }),
+      points: shortPoints(final?.points ?? earned),
+      possible: roundPoints(
+        final === undefined
+          ? sum(labs.map(({ possible }) => possible))
+          : worthOf(this.#grading.plans, 'total'),
+      ),
+      labs,
+    };
+  }
+
+  /** Lists the doubts that could change the row's points, apart from those that an override answers. */
+  #doubts(row: SubmissionResult, result: SubmissionResult, standings: readonly Standing[]): Hold[] {
+    const hasPoints = row.labs.some(({ points }) => points > 0);
+    const { isAbsent = false, isClass, nowMs } = this.#handin;
+    const total = standings.find(({ target }) => target === 'total');
+    const ofWork = [
+      ...[
+        ...this.#found(result),
+        ...this.#doubtsOnWorkSoFar(row),
+        ...(isClass && !isAbsent ? doubtsOnBrokenUpload(row, this.#earlier) : []),
+      ].filter((doubt) => !isMoot(doubt, result) && !isOverridden(doubt, result, standings)),
+      ...doubtOnOthers(this.#handin.others),
+      ...(hasPoints ? doubtOnDraft(this.#identity.entries) : []),
+      ...(isClass || isAbsent ? doubtOnMissing(row, this.#earlier) : []),
+      ...doubtOnDownload(row, this.#earlier, this.#identity.entries),
+      ...this.#policies.flatMap((policy) =>
+        doubtOnEarlyDownload(row, this.#handin.downloadedMs, this.#ownPolicy(policy), nowMs),
+      ),
+      ...this.#doubtsOnTime(row),
+      ...this.#doubtOnTermDays(),
+      ...misfitOverrides(this.#share.overrides, row.labs, this.#grading.plans),
+    ];
+    return [
+      ...(total === undefined ? ofWork : unansweredBy(total, ofWork)),
+      ...this.#share.unscoped,
+      ...row.labs
+        .filter(({ lab }) => total === undefined && this.#overrideOf(lab) === undefined)
+        .flatMap((lab) => doubtsOnManualPoints(lab, row.exportName, isClass)),
+      ...outdatedOverrides(total === undefined ? standings : [total]),
+    ];
+  }
+
+  /** The doubts of the earlier stages. */
+  #found({ holds = [] }: SubmissionResult): Hold[] {
+    return [...holds, ...(this.#identity.holds ?? []), ...(this.#handin.holds ?? [])];
+  }
+
+  /** Until the deadline, a student who lacks points can still earn them. */
+  #doubtsOnWorkSoFar({ labs }: SubmissionResult): Hold[] {
+    const { isClass, nowMs } = this.#handin;
+    if (!isClass) return [];
+    return labs.flatMap((lab) => {
+      const policy = this.#policyOf(lab) ?? this.#grading.late;
+      if (policy === undefined || !hasScore(lab) || lab.points >= lab.possible) return [];
+      const doubt = doubtUntil(this.#ownPolicy(policy).dueMs, policy, nowMs);
+      return doubt === undefined ? [] : { ...doubt, lab: lab.lab };
+    });
+  }
+
+  /** These students' row in the last grading, in which a group's members may have had their own points. */
+  get #earlier(): SubmissionResult | undefined {
+    const { earlier } = this.#handin;
+    const [only, ...others] = this.#share.students;
+    const own = earlier?.members?.find(({ students }) => students?.[0]?.id === only?.id);
+    return (others.length === 0 ? own : undefined) ?? earlier;
+  }
+
+  #doubtsOnTime({ labs }: SubmissionResult): Hold[] {
+    const policies = this.#policies;
+    const last = policies.toSorted((a, b) => a.dueMs - b.dueMs).at(-1);
+    if (last === undefined) return [];
+    // A student without work has no time to ask for, even if an override gives them points.
+    const earning = labs
+      .filter(({ points, status, hash }) => points > 0 && (status === 'refused' || hash !== undefined))
+      .flatMap((lab) => this.#policyOf(lab) ?? this.#grading.late ?? []);
+    const own = earning.map((policy) => this.#ownPolicy(policy));
+    const ownIn = (zone: string): LatePolicy[] => earning.map((one) => this.#ownPolicy({ ...one, zone }));
+    const { entries } = this.#identity;
+    const lastDueMs = this.#ownPolicy(last).dueMs;
+    return doubtsOnTime({
+      ...this.#handin,
+      timeMs: this.#time,
+      entries,
+      own,
+      ownIn,
+      policies,
+      last,
+      lastDueMs,
+    });
+  }
+
+  #doubtOnTermDays(): Hold[] {
+    const { unsettled = [] } = this.#grading.termDays ?? {};
+    const isOpen = this.#share.students.some((one) => unsettled.some((other) => isSamePerson(one, other)));
+    if (!isOpen || this.needs.length === 0) return [];
+    return [
+      hold('term-days', 'The work is late, and a held grade of an earlier assignment may be late too.'),
+    ];
+  }
+
+  #overrideOf(target: string): Override | undefined {
+    return this.#share.overrides.find((one) => one.target === target);
+  }
+
+  #settleLab(lab: LabResult): LabResult {
+    const exact = lab.tests.map((test) => this.#settleTest(test, lab));
+    const tests = exact.map(roundTest);
+    const { plans } = this.#grading;
+    // If the code couldn't run, there are no test rows, so add the points of overridden tests here.
+    const given = this.#share.overrides.filter(
+      ({ target }) => tests.length === 0 && target.startsWith(`${lab.lab}/`) && !isManual(plans, target),
+    );
+    const earned = roundPoints(sum([...exact, ...given].map(({ points }) => points)));
+    const leftOut = sum(exact.map((test, i) => test.possible - (lab.tests[i]?.possible ?? 0)));
+    const reason = given.map((one) => `${one.target}: ${one.reason}`).join('; ');
+    const note = given.flatMap((one) => one.note ?? []).join(' ');
+    const plan = plans.find((one) => one.lab.id === lab.lab);
+    const deductions = deductionsOf(plan, exact);
+    const capped = applyCeiling({
+      ...lab,
+      tests,
+      possible: roundPoints(lab.possible + leftOut),
+      points: deduct(earned, deductions),
+      ...(deductions.length > 0 && { deductions }),
+      ...(given.length === 0
+        ? {}
+        : { override: { earned: roundPoints(lab.points), reason, ...(note !== '' && { note }) } }),
+    });
+    const settled = withManualPoints(capped, {
+      items: plan?.manual ?? [],
+      share: this.#share,
+      handin: this.#handin,
+      earlier: this.#earlier,
+    });
+    const whole = this.#overrideOf(lab.lab);
+    if (whole === undefined) return settled;
+    const { ceiling: _, deductions: __, ...uncapped } = settled;
+    const override = recordOf(whole, settled.points);
+    return {
+      ...uncapped,
+      possible: roundPoints(worthOf(plans, lab.lab)),
+      points: whole.points,
+      override,
+    };
+  }
+
+  #settleTest(test: TestResult, { ownTests }: LabResult): TestResult {
+    const own = this.#overrideOf(test.id);
+    if (own === undefined) return test;
+    const override = recordOf(own, test.points);
+    const worth = ownTests?.find(({ id }) => id === test.id)?.points ?? worthOf(this.#grading.plans, test.id);
+    // In another language, a test also has its share of the skipped tests' points.
+    return { ...test, points: own.points, possible: Math.max(test.possible, worth), override };
+  }
+
+  /** A lab whose doubts are all settled has a score. */
+  #reviewed(
+    lab: LabResult,
+    result: SubmissionResult,
+    standings: readonly Standing[],
+    accepted: readonly Hold[],
+  ): LabResult {
+    const { needsReview, ...rest } = lab;
+    const isOpen = (doubt: Hold): boolean =>
+      doubt.lab === lab.lab && !isOverridden(doubt, result, standings) && !accepted.includes(doubt);
+    if (needsReview !== true || result.holds?.some(isOpen) === true) return lab;
+    if (lab.status !== 'not-graded') return rest;
+    // Students read this reason, and a doubt about who handed in may name others.
+    return { ...rest, status: 'missing', reason: 'Your teacher settled this grade.' };
+  }
+
+  #useTermDays(labs: readonly LabResult[]): Pick<Lateness, 'termDays' | 'termDaysLeft'> {
+    if (this.#overrideOf('total') !== undefined) return {};
+    for (const lab of labs.filter(({ points }) => points > 0)) {
+      const policy = this.#policyOf(lab) ?? this.#grading.late;
+      const late = this.#latenessBy(policy);
+      if (policy && late) this.needs.push(...needOf(late, policy, this.#grading.termDays?.unit));
+    }
+    for (const [due, days] of spendDays(this.needs, this.#share.termDays))
+      this.#covered.set(Date.parse(due), days);
+    const termDays = sum([...this.#covered.values()]);
+    return termDays === 0 ? {} : { termDays, termDaysLeft: this.#share.termDays - termDays };
+  }
+
+  /** If the labs have different due dates, each lab records its own lateness. */
+  #withLateness(lab: LabResult): LabResult {
+    if (this.#grading.plans.every(({ late }) => late === undefined)) return lab;
+    const late = this.#latenessBy(this.#policyOf(lab) ?? this.#grading.late);
+    return late === undefined || late.days === 0 ? lab : { ...lab, late: { ...late, before: lab.points } };
+  }
+
+  #policyOf({ lab: id }: LabResult): LatePolicy | undefined {
+    return this.#grading.plans.find(({ lab }) => lab.id === id)?.late;
+  }
+
+  /** The combined lateness of all labs. */
+  #lateness(labs: readonly LabResult[]): Lateness | undefined {
+    const common = this.#latenessBy(this.#grading.late);
+    if (this.#grading.plans.every(({ late }) => late === undefined)) return common;
+    const parts = labs.map((lab) => ({
+      points: lab.points,
+      late: this.#policyOf(lab) === undefined ? common : lab.late,
+    }));
+    const before = sum(parts.map(({ points }) => points));
+    const after = sum(parts.map(({ points, late }) => points * (late?.factor ?? 1)));
+    const most = (key: keyof Lateness): number => Math.max(0, ...parts.map(({ late }) => late?.[key] ?? 0));
+    return {
+      days: most('days'),
+      charged: most('charged'),
+      ...(most('hours') > 0 && { hours: most('hours'), chargedHours: most('chargedHours') }),
+      factor: before === 0 ? 1 : after / before,
+    };
+  }
+
+  #latenessBy(policy: LatePolicy | undefined, timeMs = this.#time): Lateness | undefined {
+    if (policy === undefined || timeMs === undefined) return undefined;
+    const covered = this.#covered.get(policy.dueMs) ?? 0;
+    const free = this.#grading.termDays?.unit
+      ? { freeHours: covered }
+      : { freeDays: policy.freeDays + covered };
+    return lateness(timeMs, 0, { ...this.#ownPolicy(policy), ...free });
+  }
+
+  /**
+   * A student's own deadline applies if it's later than the class's. A group gets the latest deadline of any member.
+   */
+  #ownPolicy(policy: LatePolicy): LatePolicy {
+    const { entries } = this.#identity;
+    const local = entries.reduce((own, { handedIn = '' }) => withClockChange(own, handedIn), policy);
+    const { extendedTo = '', classDue = '' } = this.#handin;
+    // The platform has one date for the assignment, which stands for that of its last lab.
+    const isLast = this.#policies.every((other) => other.dueMs <= policy.dueMs);
+    const dueMs = Math.max(policy.dueMs, (isLast && Date.parse(classDue)) || 0);
+    return { ...local, dueMs: deadlineOf(entries, { ...local, dueMs }, Date.parse(extendedTo) || 0) };
+  }
+
+  get #policies(): LatePolicy[] {
+    return this.#grading.plans.flatMap(({ late }) => late ?? this.#grading.late ?? []);
+  }
+
+  /** Explains the rules that decided the penalty, where the teacher may not expect them. */
+  #notesOnTime(): string[] {
+    const time = this.#time;
+    const policies = this.#policies;
+    if (time === undefined || policies.length === 0) return [];
+    const { entries } = this.#identity;
+    const notes: string[] = [];
+    const costs = (policy: LatePolicy, atMs = time): number =>
+      1 - (this.#latenessBy(policy, atMs)?.factor ?? 1);
+    const extensions = entries.flatMap(({ extendedTo, extraDays, standingDays }) => [
+      ...(standingDays === undefined ? [] : [`+${standingDays} d`]),
+      ...(extendedTo === undefined ? [] : [extendedTo.replace(/^\D*: /, '')]),
+      ...(extraDays === undefined ? [] : [`+${extraDays} d`]),
+    ]);
+    const isReduced = (policy: LatePolicy): boolean => {
+      const [plain, unit] = [lateness(time, 0, policy), policy.penaltyPerHour ? 'hours' : 'days'] as const;
+      return (this.#latenessBy(policy)?.[unit] ?? 0) < (plain[unit] ?? 0) && costs(policy) < 1 - plain.factor;
+    };
+    if (extensions.length > 0 && policies.some(isReduced))
+      notes.push(`An extension (${[...new Set(extensions)].join(', ')}) reduces the late penalty.`);
+    if (policies.some((policy) => costs(policy) > 0 && costs(policy, time - 60_000) === 0))
+      notes.push('The work is late by less than a minute. To forgive that, set `graceMinutes`.');
+    const classDueMs = Date.parse(this.#handin.classDue ?? '');
+    if (policies.every(({ dueMs }) => dueMs < time && dueMs + 60_000 < classDueMs))
+      notes.push(
+        "The assignment's due date on Gradescope is later than the one in grading.yaml, so it counts.",
+      );
+    return notes;
+  }
+
+  #notes(result: SubmissionResult): string[] {
+    const { entries, notes: found } = this.#identity;
+    const moot = this.#found(result).filter((doubt) => isMoot(doubt, result));
+    return [
+      ...(this.#handin.notes ?? []),
+      ...found,
+      ...moot.map(({ text }) => text),
+      ...(this.#grading.roster.length > 0 && entries.length === 0 ? ['Not on the roster.'] : []),
+    ];
+  }
+}
+
+function recordOf({ reason, note }: Override, earned: number): NonNullable<SubmissionResult['override']> {
+  return { earned, reason, ...(note !== undefined && { note }) };
+}
+
+/** Round only after adding up, so that three thirds of 100 points still add up to 100. */
+function roundTest(test: TestResult): TestResult {
+  const { override } = test;
+  const before =
+    override === undefined ? {} : { override: { ...override, earned: roundPoints(override.earned) } };
+  return { ...test, points: roundPoints(test.points), ...before };
+}
