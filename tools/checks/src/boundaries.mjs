@@ -109,6 +109,9 @@ const FLOORS = {
   'tools/runs/src': ['failures', 'running', 'points|seeds|sources', 'count\\.ts|files\\.ts'],
 };
 
+/** A platform's export lies in the platform's folder, but belongs to the grader's floor `publish`. */
+const PLATFORM_EXPORT = '^tools/grader/src/platforms/[^/]+/export[^/]*$';
+
 const floors = Object.entries(FLOORS).flatMap(([folder, all]) => {
   // A package's migrations belong to no floor: each is called where its format is read.
   const migrations = `^${folder}/migrations/`;
@@ -117,7 +120,7 @@ const floors = Object.entries(FLOORS).flatMap(([folder, all]) => {
     name: 'floors',
     comment: `Inside ${folder}, import only from a lower floor; see FLOORS. Move what both need down.`,
     severity: 'error',
-    from: { path: `^${folder}/(${floor})(?:/|$)`, pathNot: [TEST, migrations] },
+    from: { path: `^${folder}/(${floor})(?:/|$)`, pathNot: [TEST, migrations, PLATFORM_EXPORT] },
     to: {
       path: `^${folder}/`,
       pathNot: [`^${folder}/(?:${['$1', ...all.slice(i + 1)].join('|')})(?:/|$)`, migrations],
@@ -129,6 +132,20 @@ export default {
   forbidden: [
     ...layers,
     ...floors,
+    {
+      name: 'floors',
+      comment: "A platform's export belongs to publish/export, so nothing below that may import it.",
+      severity: 'error',
+      from: { path: '^tools/grader/src/(?!grade/|publish/export/)', pathNot: PLATFORM_EXPORT },
+      to: { path: PLATFORM_EXPORT },
+    },
+    {
+      name: 'floors',
+      comment: "A platform's export belongs to publish/export, so it may import nothing above that.",
+      severity: 'error',
+      from: { path: PLATFORM_EXPORT },
+      to: { path: '^tools/grader/src/(?:grade/|[^/]+$)' },
+    },
     {
       name: 'commands',
       comment: 'A command is no library for other commands or tools. Move what both need to a lower floor.',

@@ -155,6 +155,9 @@ const IMPORTS: readonly (readonly [file: string, text: string, rule: string | un
       ['unlisted/src', '@lockstep/runs', 'floors'],
       ['queue/test', '@lockstep/grader', undefined],
       ['grader/src', '@lockstep/runs', undefined],
+      ['grader/src/read', '../settle/settle.ts', 'floors'],
+      ['grader/src/read', '../platforms/moodle/export.ts', 'floors'],
+      ['grader/src/publish/export', '../../platforms/moodle/export.ts', undefined],
       ['runs/src/points', '../running/engine.ts', 'floors'],
       ['runs/src/points', '../index.ts', 'floors'],
       ['runs/src/failures', '../running/engine.ts', undefined],
@@ -222,6 +225,7 @@ beforeAll(async () => {
   for (const file of ['cli/src/commands/view/view', 'cli/src/testing/test', 'runs/src/running/engine'])
     write(`tools/${file}.ts`, '');
   for (const file of ['testing/steps/advance', 'migrations/notes']) write(`tools/cli/src/${file}.ts`, '');
+  for (const file of ['settle/settle', 'platforms/moodle/export']) write(`tools/grader/src/${file}.ts`, '');
   write('tools/cli/src/code/outer.ts', "import type { Inner } from './deep/inner.ts';");
   write('tools/cli/src/code/deep/inner.ts', "import type { Outer } from '../outer.ts';");
   write('libs/rsm/src/one.ts', "import type { Two } from './two.ts';");

@@ -1,18 +1,18 @@
 import { shortPoints } from '@lockstep/runs';
-import { toClassroom50 } from './classroom50.ts';
+import { toClassroom50 } from '../../platforms/classroom50/export.ts';
 import { toCtrf } from './ctrf.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { forStudents } from './for-students.ts';
 import { toGradebookCsv } from './gradebook-csv.ts';
-import { toGradescope } from './gradescope.ts';
+import { toGradescope } from '../../platforms/gradescope/export.ts';
 import { toJUnit } from './junit.ts';
 import { notesOnHeld, withPendingHeld } from './held.ts';
-import { fillMoodleWorksheet } from './moodle.ts';
+import { fillMoodleWorksheet } from '../../platforms/moodle/export.ts';
 import {
   fillBlackboardGradebook,
   fillBrightspaceGradebook,
   fillCanvasGradebook,
-} from './platform-gradebook.ts';
+} from '../../platforms/canvas/export.ts';
 import { selectLabs } from './select-labs.ts';
 import { toStudentPages } from './student-pages.tsx';
 import { fullName } from '../../formats/row-names.ts';

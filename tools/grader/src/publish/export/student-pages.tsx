@@ -19,10 +19,10 @@ import {
 } from '../report/language.ts';
 import { LabRemarks } from '../report/lab-remarks.tsx';
 import type { Results, SubmissionResult, Times } from '../../formats/results.ts';
-import { EPOCH, feedbackAs, PAGE } from './canvas-feedback.ts';
+import { EPOCH, feedbackAs, PAGE } from '../../platforms/canvas/export-pages.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { isHeld, notesOnHeld } from './held.ts';
-import { isFromMoodle, moodleNameOf } from './moodle-pages.ts';
+import { isFromMoodle, moodleNameOf } from '../../platforms/moodle/export-pages.ts';
 import { summaryOf } from './summary.ts';
 import { explain, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';
 import { describeRemedies } from '../../score/remedies.ts';

@@ -1,9 +1,9 @@
 import { shortPoints, toJson } from '@lockstep/runs';
 import { BadGrading } from '../../formats/bad-grading.ts';
 import type { Results } from '../../formats/results.ts';
-import type { Exported, ExportInput } from './export-input.ts';
-import { whyNoScore } from './held.ts';
-import { explain, onlyRow, reportedItems, reportedTests } from './one-row.ts';
+import type { Exported, ExportInput } from '../../publish/export/export-input.ts';
+import { whyNoScore } from '../../publish/export/held.ts';
+import { explain, onlyRow, reportedItems, reportedTests } from '../../publish/export/one-row.ts';
 
 /** Classroom 50 accepts only integers, so fractional points are multiplied by this factor. */
 const PARTS = 100;

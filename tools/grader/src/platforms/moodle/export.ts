@@ -4,17 +4,12 @@ import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { headerFor } from '../../read/lists/roster-columns.ts';
 import { BadGrading } from '../../formats/bad-grading.ts';
-import {
-  isLocked,
-  participantNumber,
-  worksheetLayout,
-  type WorksheetLayout,
-} from '../../platforms/moodle/worksheet.ts';
+import { isLocked, participantNumber, worksheetLayout, type WorksheetLayout } from './worksheet.ts';
 import type { TableRow } from '../../formats/tables.ts';
 import { meansWork, namesLab } from '../../reconcile/column-lab.ts';
-import type { Exported, ExportInput } from './export-input.ts';
-import { fillColumn } from './fill-column.ts';
-import { Gradebook, linesOf, readGradebook, type Download } from './gradebook.ts';
+import type { Exported, ExportInput } from '../../publish/export/export-input.ts';
+import { fillColumn } from '../../publish/export/fill-column.ts';
+import { Gradebook, linesOf, readGradebook, type Download } from '../../publish/export/gradebook.ts';
 
 const SKIPS_ROWS =
   'Moodle skips a row if its grade or feedback has changed since you downloaded the worksheet. If its preview ' +

@@ -1,11 +1,18 @@
 import { count, shortPoints, sum, toJson } from '@lockstep/runs';
 import { visibleLines } from '@lockstep/test-harness/trace';
 import type { ManualResult, SubmissionResult } from '../../formats/results.ts';
-import type { Exported, ExportInput } from './export-input.ts';
-import { isHeld, whyNoScore } from './held.ts';
-import { explain, onlyRow, remarksOn, reportedItems, reportedTests, type ReportedTest } from './one-row.ts';
-import { homeCommand } from './home-commands.ts';
-import { circumstancesOf, summaryOf } from './summary.ts';
+import type { Exported, ExportInput } from '../../publish/export/export-input.ts';
+import { isHeld, whyNoScore } from '../../publish/export/held.ts';
+import {
+  explain,
+  onlyRow,
+  remarksOn,
+  reportedItems,
+  reportedTests,
+  type ReportedTest,
+} from '../../publish/export/one-row.ts';
+import { homeCommand } from '../../publish/export/home-commands.ts';
+import { circumstancesOf, summaryOf } from '../../publish/export/summary.ts';
 
 /*
  * Writes `results.json` for a Gradescope autograder. Hidden tests become visible after the due date, because

@@ -3,9 +3,9 @@ import { headerFor } from '../../read/lists/roster-columns.ts';
 import { BadGrading } from '../../formats/bad-grading.ts';
 import { adviceOnAmount, parseAmount, plainHeader } from '../../formats/tables.ts';
 import type { Column } from '../../reconcile/column-lab.ts';
-import type { Exported, ExportInput } from './export-input.ts';
-import { fillColumn } from './fill-column.ts';
-import { Gradebook, linesOf, readGradebook } from './gradebook.ts';
+import type { Exported, ExportInput } from '../../publish/export/export-input.ts';
+import { fillColumn } from '../../publish/export/fill-column.ts';
+import { Gradebook, linesOf, readGradebook } from '../../publish/export/gradebook.ts';
 
 /*
  * A platform imports the same list that it exported, with the points filled in. To leave a cell alone, we leave out
