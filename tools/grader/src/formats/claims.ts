@@ -41,7 +41,7 @@ export interface ColumnPresence extends Presence {
 
 /** What a list says about how late the work is. */
 export interface ListedLateness {
-  readonly platform: 'Moodle' | 'Gradescope' | 'Canvas';
+  readonly platform: string;
   /** The list's own words. */
   readonly text: string;
   /** How long after the platform's deadline the work arrived. One of these is true. Empty if it was on time. */

@@ -3,9 +3,6 @@ import type { Handin } from '@lockstep/test-harness/runner';
 import type { Hold } from './holds.ts';
 import type { GradedCommit } from './commit.ts';
 
-/** A platform whose download we can read. */
-export type PlatformName = 'Canvas' | 'Moodle' | 'Gradescope' | 'Blackboard' | 'Brightspace';
-
 /** A student. */
 export interface Person {
   /** The number or login that the course uses for the student. */
@@ -16,7 +13,7 @@ export interface Person {
 
 /** An id that both a platform's download and its list have, and that no other assignment has. */
 export interface PlatformId {
-  readonly platform: 'Moodle' | 'Gradescope' | 'Canvas';
+  readonly platform: string;
   /** Moodle's number of a participant or a group, or the others' number of an upload. */
   readonly id: string;
 }
@@ -52,8 +49,8 @@ export interface Submission {
   /** The problem is that the student has several uploads, and it's unclear which counts. */
   readonly hasSeveral?: true;
   readonly platformId?: PlatformId;
-  /** The platform that exported it. */
-  readonly platform?: PlatformName;
+  /** The name of the platform that exported it. */
+  readonly platform?: string;
   /** The platform's name for the submission or its first file. A folder's name ends with `/`. */
   readonly exportName?: string;
   /** Names of the files in the class folder that belong to no submission. The whole class shares one list. */

@@ -1,6 +1,8 @@
 import { lstatSync } from 'node:fs';
 import { basename } from 'node:path';
-import type { PlatformName, Submission } from '../formats/submission.ts';
+import type { Submission } from '../formats/submission.ts';
+import type { ExportName, NameScheme } from './platform.ts';
+import { downloadOf, PLATFORMS } from './platforms.ts';
 
 /*
  * An exported file's name starts with the platform's data about the student, and ends with the name that the student
@@ -9,94 +11,17 @@ import type { PlatformName, Submission } from '../formats/submission.ts';
  * format that fits every name in the export.
  */
 
-/** The parts of an exported file or folder name. */
-export interface ExportName {
-  readonly platform: PlatformName;
-  /** The platform's id for the student or group. A group without an id uses its name. */
-  readonly id: string;
-  /** The student's or group's name, as the platform spells it. */
-  readonly person?: string;
-  /** Canvas's id for the file. */
-  readonly upload?: string;
-  /** The platform marked it as late. */
-  readonly isLate?: true;
-  /** The student's file name. Absent if the item is the student's whole folder. */
-  readonly file?: string;
-  /** Set if the student typed in text or a link instead of uploading a file. */
-  readonly typed?: 'text' | 'link';
-  /** The time of the attempt that the item belongs to, in the course's zone. Each attempt is exported separately. */
-  readonly attempt?: string;
-  /** True for the text file that Blackboard adds to each attempt. */
-  readonly isReceipt?: true;
-}
-
-/** A platform's naming scheme. The first matching pattern wins. */
+/** A platform's naming scheme. */
 interface Format {
-  readonly platform: PlatformName;
-  readonly patterns: readonly RegExp[];
+  readonly platform: string;
+  readonly patterns: NameScheme;
 }
 
-/** The order matters: formats that a student can't imitate with a file name come first. */
-const FORMATS: readonly Format[] = [
-  {
-    // `12345-678 - Jane Doe - Oct 1, 2026 1011 PM`, a folder, or the same followed by ` - raft.ts`. The numbers are
-    // Brightspace's internal ids of the student and the assignment. Each site chooses how it writes names and dates.
-    platform: 'Brightspace',
-    patterns: [
-      new RegExp(
-        String.raw`^(?<id>\d+-\d+) - (?<person>.+?) ?- ` +
-          String.raw`(?<attempt>(?:[^-]*\d{4}|\d{4}-\d\d-\d\d),? \d{1,2}[:_.]?\d\d(?:\s?[ap]\.?m\.?)?)` +
-          String.raw`(?: - (?<file>.+)|\.zip)?$`,
-        'is',
-      ),
-    ],
-  },
-  {
-    // `Jane Doe_12345_assignsubmission_file_raft.zip`, or a folder whose name ends in `file` or `file_`. Moodle
-    // replaces underscores in a person's name with spaces. The default group has no id.
-    platform: 'Moodle',
-    patterns: [
-      /^(?<person>[^_]*)(?:_(?<id>\d+))?_assignsubmission_(?:(?<text>onlinetext)|[a-z0-9]+)(?:_(?<file>.*))?$/s,
-    ],
-  },
-  {
-    // `Lab 2_jdoe_attempt_2026-10-01-22-11-12_raft.zip`: assignment, username or group, time, file name. Blackboard
-    // translates "attempt".
-    platform: 'Blackboard',
-    patterns: [
-      /^(?<id>.+?_.+?)_[\p{L}\p{M} ]+_(?<attempt>\d{4}(?:-\d\d){5})(?:(?<receipt>\.txt)|_(?<file>.+))$/su,
-    ],
-  },
-  {
-    // `LATE_anon_aB3xY_67890_raft.zip`, from an anonymous assignment.
-    platform: 'Canvas',
-    patterns: [
-      /^(?:(?<late>LATE)_)?anon_(?<id>[A-Za-z0-9]+)_\d+_(?<file>.+)$/s,
-      /^(?:(?<late>LATE)_)?anon_(?<id>[A-Za-z0-9]+)_(?<file>(?:(?<text>text)|(?<link>link))\.html)$/s,
-    ],
-  },
-  {
-    // `doejane_LATE_12345_67890_raft.zip`: name, late mark, student id, file id, file name. A name without letters
-    // becomes empty. Typed text has no file id.
-    platform: 'Canvas',
-    patterns: [
-      /^(?<person>.*?)_(?:(?<late>LATE)_)?(?<id>\d+)_(?<upload>\d+)_(?<file>.+)$/s,
-      /^(?<person>.*?)_(?:(?<late>LATE)_)?(?<id>\d+)_(?<file>(?:(?<text>text)|(?<link>link))\.html)$/s,
-    ],
-  },
-  {
-    // A folder such as `submission_12345`. Its students are listed in `submission_metadata.yml`.
-    platform: 'Gradescope',
-    patterns: [/^submission_(?<id>\d+)$/],
-  },
-  {
-    // Some unzip programs replace the spaces in Moodle's names with underscores.
-    platform: 'Moodle',
-    patterns: [
-      /^(?<person>.*?)_(?<id>\d+)_assignsubmission_(?:(?<text>onlinetext)|[a-z0-9]+)(?:_(?<file>.*))?$/s,
-    ],
-  },
-];
+const FORMATS: readonly Format[] = (['names', 'changedNames'] as const).flatMap((kind) =>
+  PLATFORMS.flatMap(({ name, download }) =>
+    (download?.[kind] ?? []).map((patterns) => ({ platform: name, patterns })),
+  ),
+);
 
 /**
  * Parses the names in a folder and skips those that no platform made. If the folder mixes exports of several
@@ -111,24 +36,15 @@ export function readExportNames(names: readonly string[]): ReadonlyMap<string, E
     const [first] = formats.flatMap((format) => read(name, format) ?? []);
     return first === undefined ? [] : [[name, first] as const];
   });
-  const title = assignmentIn(parsed.flatMap(([, { platform, id }]) => (platform === 'Blackboard' ? id : [])));
-  return new Map(
-    parsed.map(([name, one]) => {
-      if (one.platform !== 'Blackboard') return [name, one];
-      return [name, { ...one, id: one.id.slice(title.length || one.id.lastIndexOf('_') + 1) }];
-    }),
+  const idReaders = new Map(
+    [...Map.groupBy(parsed, ([, { platform }]) => platform)].map(([platform, own]) => [
+      platform,
+      downloadOf(platform).idReader?.(own.map(([, { id }]) => id)),
+    ]),
   );
-}
-
-/**
- * Blackboard joins the assignment's title and the username with an underscore, and both may contain more of them. The
- * title is the part that all names share.
- */
-function assignmentIn(names: readonly string[]): string {
-  let title = names[0] ?? '';
-  do title = title.slice(0, title.slice(0, -1).lastIndexOf('_') + 1);
-  while (!names.every((name) => name.startsWith(title)));
-  return title;
+  return new Map(
+    parsed.map(([name, one]) => [name, { ...one, id: idReaders.get(one.platform)?.(one.id) ?? one.id }]),
+  );
 }
 
 /** Rewrites the time in a file name, which can't contain colons, so that `parseMoment` can read it. */
@@ -164,7 +80,6 @@ export function exportNameOf(path: string): string {
 
 /** Returns the id in an exported name, if the platform's list has it too. */
 export function platformIdOf(known: ExportName | undefined): Pick<Submission, 'platformId'> {
-  if (known?.upload !== undefined) return { platformId: { platform: 'Canvas', id: known.upload } };
-  if (known?.platform !== 'Moodle' && known?.platform !== 'Gradescope') return {};
-  return { platformId: { platform: known.platform, id: known.id } };
+  const id = known && downloadOf(known.platform).submissionIdIn?.(known);
+  return known === undefined || id === undefined ? {} : { platformId: { platform: known.platform, id } };
 }

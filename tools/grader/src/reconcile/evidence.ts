@@ -6,6 +6,7 @@ import { claim, type Presence } from '../formats/claims.ts';
 import type { Submission } from '../formats/submission.ts';
 import { deadlineOf, type LatePolicy } from '../time/late.ts';
 import { formatTime } from '../time/moments.ts';
+import { downloadOf } from '../platforms/platforms.ts';
 
 /* Compares the lists' claims about whether a student has handed in with what the class's folder has. */
 
@@ -53,15 +54,18 @@ function doubtOnAbsence({ state, text }: Presence): Hold | undefined {
 }
 
 /**
- * Returns what Blackboard's gradebook says about a submission of this student. It has a column for each assignment,
- * and only Blackboard's own download shows which is ours: its names start with the title.
+ * Returns what a gradebook says about a submission of this student. It has a column for each assignment, and only a
+ * download whose names start with the title shows which is ours.
  */
 export function evidenceInGradebook(
   { columns = [] }: RosterEntry,
   submissions: readonly Submission[],
 ): Hold | undefined {
-  const name = submissions.find(({ platform }) => platform === 'Blackboard')?.exportName;
-  const starts = name?.split('_').map((_, i, parts) => squeeze(parts.slice(0, i + 1).join('')));
+  const named = submissions.find(({ platform }) => downloadOf(platform).titlesIn !== undefined);
+  const starts =
+    named?.exportName === undefined
+      ? undefined
+      : downloadOf(named.platform).titlesIn?.(named.exportName).map(squeeze);
   const column = columns.find(
     ({ state, title }) => state === 'submitted' && (starts?.includes(squeeze(title)) ?? true),
   );

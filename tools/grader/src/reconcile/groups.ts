@@ -1,6 +1,7 @@
 import { squeeze, withoutZeros, wordsOf } from '@lockstep/runs';
 import { findInRoster, type Roster, type RosterEntry } from '../read/lists/roster.ts';
 import type { Submission } from '../formats/submission.ts';
+import { downloadOf } from '../platforms/platforms.ts';
 
 /** Finds the members of the group that a submission is named after. */
 export class Groups {
@@ -17,13 +18,14 @@ export class Groups {
     }
   }
 
-  /** Moodle names a group's submission after the group. Canvas does too, and adds the number of one member. */
+  /** A platform names a group's submission after the group, and may add the id of one member. */
   membersOf(submission: Submission): readonly RosterEntry[] {
     const { platform, students } = submission;
-    if (platform === 'Gradescope' || students.length > 1) return [];
+    const { metadata, namesUploader } = downloadOf(platform);
+    if (metadata !== undefined || students.length > 1) return [];
     const title = titleOf(submission);
     const members = this.#members.get(title) ?? this.#withoutZeros(title);
-    if (platform !== 'Canvas' || members.length === 0) return members;
+    if (!namesUploader || members.length === 0) return members;
     const sender = findInRoster(this.#roster, [students[0]?.id ?? '']);
     if (sender?.name === undefined || members.includes(sender)) return members;
     // A student who has no group submits under their own name, which could also be the name of a group.
@@ -39,8 +41,7 @@ export class Groups {
   }
 }
 
-/** Brightspace puts the name of the member who handed in after the group's name. */
 function titleOf({ name, platform, students: [person] }: Submission): string {
   const title = person?.name ?? name;
-  return squeeze(platform === 'Brightspace' ? title.replace(/ - .*/, '') : title);
+  return squeeze(downloadOf(platform).groupIn?.(title) ?? title);
 }

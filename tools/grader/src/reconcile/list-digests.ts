@@ -8,6 +8,7 @@ import type { SubmissionResult } from '../formats/results.ts';
 import { digest } from '../formats/digest.ts';
 import { plainKey } from '../formats/tables.ts';
 import { keysOfRow } from '../formats/row-names.ts';
+import { listOf } from '../platforms/platforms.ts';
 
 type Lists = Pick<Grading, 'roster' | 'overrides' | 'termDays' | 'accept'>;
 type Digests = NonNullable<SubmissionResult['lists']>;
@@ -48,8 +49,7 @@ export function listDigests(row: SubmissionResult, lists: Lists, keys?: string[]
       group,
       standingDays,
       sectionDues: sectionDues?.map(extensionOf).sort(),
-      // Only on Canvas can a teacher change the lateness without changing a time.
-      lateness: lateness?.platform === 'Canvas' ? lateness.text : undefined,
+      lateness: listOf(lateness?.platform).hasEditableLateness ? lateness?.text : undefined,
     }),
   );
   return { overrides: digestOf([...overrides, ...accept]), roster: digestOf([...lines, ...extra]) };

@@ -11,7 +11,8 @@ import { evidenceInGradebook, evidenceInList, mentions } from './evidence.ts';
 import { remarksOnIgnored } from '../read/download/ignored-files.ts';
 import { hasName, mayBeSame, personFinder, type PersonFinder } from '../read/lists/find-people.ts';
 import type { Person, Submission } from '../read/download/submissions.ts';
-import { isNamedIn, ownerInBrightspace, ownerOfName } from './typed-names.ts';
+import { isNamedIn, ownerOfWords, ownerOfName } from './typed-names.ts';
+import { downloadOf } from '../platforms/platforms.ts';
 
 /*
  * Matches submissions to the roster by platform id, by group name, or by the account at the end of a repository name.
@@ -87,16 +88,15 @@ function matchStudents(submissions: readonly Submission[], roster: Roster): Matc
   const clones = matchClones(submissions, roster);
   const groups = new Groups(submissions, roster);
   const peopleOf = (some: readonly Submission[]): Person[] => some.flatMap(({ students }) => students);
-  const isBrightspace = ({ platform }: Submission): boolean => platform === 'Brightspace';
-  const inBrightspace = brightspaceFinder(roster, peopleOf(submissions.filter(isBrightspace)));
-  const elsewhere = personFinder(roster, peopleOf(submissions));
+  const byName = nameFinder(roster, peopleOf(submissions.filter(hasUnlistedId)));
+  const byId = personFinder(roster, peopleOf(submissions));
   const strays = [...new Set(submissions.map((one) => one.strays ?? NO_STRAYS))].flat();
   const owners = new Map(strays.map((file) => [file, ownerOfName(stemOf(file), roster)]));
   const work = strays.filter((file) => UNREADABLE_WORK.test(file));
   const claimed = new Set<string>();
   const identities = new Map(
     submissions.map((submission) => {
-      const find = isBrightspace(submission) ? inBrightspace : elsewhere;
+      const find = hasUnlistedId(submission) ? byName : byId;
       const found = identify(submission, roster, find, groups, clones.get(submission));
       const own = work.filter(
         (file) =>
@@ -147,6 +147,10 @@ function matchStudents(submissions: readonly Submission[], roster: Roster): Matc
   };
 }
 
+function hasUnlistedId({ platform }: Submission): boolean {
+  return downloadOf(platform).hasUnlistedIds === true;
+}
+
 const NO_STRAYS: readonly string[] = [];
 
 function stemOf(file: string): string {
@@ -190,7 +194,7 @@ function cluesIn(identities: ReadonlyMap<Submission, Identity>, roster: Roster):
     const isUnmatched = entries.length === 0;
     const ids = submission.students.map(({ id }) => id);
     // Moodle numbers groups and students separately, so don't look up a group's id as if it were a student's.
-    const hasStudentId = isUnmatched || submission.platform === 'Canvas';
+    const hasStudentId = isUnmatched || downloadOf(submission.platform).namesUploader;
     const sender = hasStudentId ? findInRoster(roster, ids) : undefined;
     const isOutsider = sender !== undefined && !entries.includes(sender);
     const added = entries.filter(({ onlyIn }) => onlyIn !== undefined);
@@ -224,8 +228,8 @@ function adviceOn({ submission, sender, isUnmatched, added }: Clue, entry: Roste
   const name = show(submission.exportName ?? submission.name);
   if (sender === entry && !isUnmatched)
     return `${name} has this student's id, but the class list puts them in another group. Check the groups.`;
-  // If the platform gave the id, renaming the submission changes nothing. Brightspace's ids aren't in any list.
-  const hasOtherId = sender !== entry && submission.platform !== 'Brightspace';
+  // If the platform gave the id, renaming the submission changes nothing.
+  const hasOtherId = sender !== entry && !hasUnlistedId(submission);
   const namesake = hasOtherId ? submission.students.find((person) => hasName(entry, person)) : undefined;
   if (namesake === undefined) {
     const advice = adviceOnOwner(submission, added, entry);
@@ -272,7 +276,7 @@ function withoutOwner(identities: ReadonlyMap<Submission, Identity>, missing: Ro
     // GitHub Classroom's list of grades has a line for each account, even if no student has claimed the account.
     const isAccount = ({ onlyIn, id, github }: RosterEntry): boolean =>
       hasUnlinked && onlyIn !== undefined && id.toLowerCase() === github;
-    const isAnonymous = submission.students.length === 0 || submission.platform === 'Brightspace';
+    const isAnonymous = submission.students.length === 0 || hasUnlistedId(submission);
     const isOpen =
       isAnonymous && entries.every(isAccount) && !missing.some((entry) => mayBeOf(submission, entry));
     const adviceFor = (entry: RosterEntry): string => adviceOnOwner(submission, entries, entry);
@@ -355,13 +359,13 @@ function sortedWords(name: string): string {
   return wordsOf(name).sort().join(' ');
 }
 
-/** Canvas labels group work with the group's name and one member's id. */
+/** True if the work has one student's id, but another name, which is then a group's. */
 function isOfUnknownGroup(
   { platform, students: [person] }: Submission,
   entries: readonly RosterEntry[],
 ): boolean {
   const [only, ...others] = entries;
-  if (platform !== 'Canvas' || only?.name === undefined || others.length > 0) return false;
+  if (!downloadOf(platform).namesUploader || only?.name === undefined || others.length > 0) return false;
   if (person?.name === undefined) return false;
   const title = squeeze(person.name);
   return !wordsOf(only.name).some((word) => title.includes(word));
@@ -384,7 +388,8 @@ function identify(
   const people = submission.students.length > 0 ? submission.students : [{ id: submission.handin.name }];
   const group = clone.length > 0 ? clone : groups.membersOf(submission);
   if (group.length > 0) {
-    const sender = submission.platform === 'Canvas' ? findInRoster(roster, [people[0]?.id ?? '']) : undefined;
+    const { namesUploader } = downloadOf(submission.platform);
+    const sender = namesUploader ? findInRoster(roster, [people[0]?.id ?? '']) : undefined;
     if (sender === undefined || group.includes(sender)) {
       const identity = identityOf(submission, people, group.map(personOf), group, []);
       const compared = sender ? compareIds(submission, group) : compareRepository(submission, clone);
@@ -427,9 +432,9 @@ function withComparedId(identity: Identity, comparedId: ComparedId | undefined):
   return { ...identity, comparedId, holds: [...(identity.holds ?? []), ...doubtOnLine(comparedId)] };
 }
 
-/** Brightspace's ids aren't in any list, but they do show that two submissions come from different students. */
-function brightspaceFinder(roster: Roster, people: readonly Person[]): PersonFinder {
-  const ownerOf = ({ name = '' }: Person): RosterEntry | undefined => ownerInBrightspace(name, roster);
+/** Finds people whose ids aren't in any list. The ids still show that two submissions come from different students. */
+function nameFinder(roster: Roster, people: readonly Person[]): PersonFinder {
+  const ownerOf = ({ name = '' }: Person): RosterEntry | undefined => ownerOfWords(name, roster);
   const owners = people.map((one) => [one.id, ownerOf(one)] as const);
   return (person) => {
     const entry = ownerOf(person);
@@ -456,9 +461,10 @@ function identityOf(
   };
 }
 
-/** Moodle gives groups ids too, so the name has to match as well as the id. */
+/** A platform may give groups ids too, so the name has to match as well as the id. */
 function isContradicted({ platform }: Submission, person: Person, entry: RosterEntry): boolean {
-  if (platform !== 'Moodle' || person.name === undefined || entry.name === undefined) return false;
+  if (!downloadOf(platform).numbersGroups || person.name === undefined || entry.name === undefined)
+    return false;
   const own = new Set([...wordsOf(entry.name), ...wordsOf(entry.id)]);
   return !wordsOf(person.name).some((word) => own.has(word));
 }

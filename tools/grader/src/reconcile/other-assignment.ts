@@ -4,6 +4,7 @@ import type { Assignment } from '../settings/assignments.ts';
 import type { Grading } from '../read/grading.ts';
 import { handedInMs } from './handed-in.ts';
 import type { MatchedClass } from './match.ts';
+import { downloadOf } from '../platforms/platforms.ts';
 
 /** One or two students may well be a week early or late. */
 const LEAST_UPLOADS = 3;
@@ -16,8 +17,9 @@ export function doubtOnOtherAssignment(
   matched: MatchedClass,
 ): string[] {
   const uploads = [...matched.identities];
-  const titles = uploads.flatMap(([{ platform, exportName = '' }]) =>
-    platform === 'Blackboard' ? squeeze(exportName.split('_')[0] ?? '') : [],
+  const titles = uploads.flatMap(
+    ([{ platform, exportName = '' }]) =>
+      downloadOf(platform).titlesIn?.(exportName).slice(0, 1).map(squeeze) ?? [],
   );
   const times = uploads.flatMap(([one, identity]) => handedInMs(identity, one, grading) ?? []);
   const fits = (other: Assignment): boolean => {

@@ -6,6 +6,7 @@ import { claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import type { ListedId, RosterEntry } from '../formats/roster-entry.ts';
 import type { Submission } from '../formats/submission.ts';
+import { listOf } from '../platforms/platforms.ts';
 
 const ADVICE = 'Download the submissions and the class list again, both from this assignment.';
 
@@ -20,7 +21,7 @@ export function compareIds(
   entries: readonly RosterEntry[],
 ): ComparedId | undefined {
   if (platformId === undefined) return undefined;
-  if (platformId.platform === 'Canvas') {
+  if (listOf(platformId.platform).listsEachFile) {
     const files = entries.flatMap(({ uploads = [], place = '' }) =>
       uploads.map((id) => ({ id, place, downloaded: platformId.id })),
     );

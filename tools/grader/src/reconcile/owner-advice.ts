@@ -3,6 +3,7 @@ import { show } from '@lockstep/test-harness/load';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import type { Submission } from '../formats/submission.ts';
 import { plainKey } from '../formats/tables.ts';
+import { downloadOf } from '../platforms/platforms.ts';
 
 /**
  * Returns the step that gives a submission to this student.
@@ -14,7 +15,8 @@ export function adviceOnOwner(
   added: readonly RosterEntry[],
   entry: RosterEntry,
 ): string {
-  const [person] = [...added, ...(submission.platform === 'Brightspace' ? [] : submission.students)];
+  const { hasUnlistedIds } = downloadOf(submission.platform);
+  const [person] = [...added, ...(hasUnlistedIds ? [] : submission.students)];
   if (person === undefined) return adviceOnName(submission, entry);
   const id = person.email ?? person.id;
   if (!entry.keys.has(plainKey(id))) return adviceOnId(id);
@@ -28,13 +30,12 @@ export function adviceOnPart(name: string, id: string): string {
 
 function adviceOnName({ platform, exportName, students, handin }: Submission, entry: RosterEntry): string {
   const [person] = students;
-  if (platform !== 'Brightspace' || exportName === undefined || person?.name === undefined)
+  const { renamed } = downloadOf(platform);
+  if (renamed === undefined || exportName === undefined || person?.name === undefined)
     return adviceOnPart(handin.name, entry.id);
-  // The rest of the name has the time of the attempt.
-  const rest = exportName.slice(`${person.id} - ${person.name}`.length).replace(/\/$/, '');
   const owner = entry.name === undefined ? entry.id : `${entry.name} ${entry.id}`;
-  const renamed = show(`${person.id} - ${owner}${rest}`);
-  return `If it's theirs, rename it to ${renamed}. Do the same for any other name that starts with ${person.id}.`;
+  const name = show(renamed(exportName, { id: person.id, name: person.name }, owner));
+  return `If it's theirs, rename it to ${name}. Do the same for any other name that starts with ${person.id}.`;
 }
 
 /** Tells the teacher to add an id that a platform gave. Renaming the submission wouldn't change that id. */

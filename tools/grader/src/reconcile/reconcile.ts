@@ -2,16 +2,8 @@
  * Compares the claims about when work was handed in. The penalty is based on one reading: the teacher's time, or else
  * the platform's. Another claim is in conflict with it only if it allows a reading that costs something else.
  */
-import type { Claim, Range } from '../formats/claims.ts';
-
-/** A claim that the work was handed in during one of some periods. */
-export interface TimeClaim {
-  readonly claim: Claim;
-  /** In ms since 1970. */
-  readonly ranges: readonly Range[];
-  /** How much later than the listed time the work may be, because this source's list leaves out the seconds. */
-  readonly slackMs?: number;
-}
+import type { Range } from '../formats/claims.ts';
+import type { TimeClaim } from '../time/timing.ts';
 
 /**
  * Returns the claims that allow another penalty.

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { hasName } from '../read/lists/find-people.ts';
 import type { Grading } from '../read/grading.ts';
 import type { ReadConfig } from '../settings/read-settings.ts';
-import { participantNumber } from '../platforms/moodle/worksheet.ts';
+import { downloadOf, listOf } from '../platforms/platforms.ts';
 import type { Results, Times } from '../formats/results.ts';
 import type { Submission } from '../formats/submission.ts';
 import type { Identity, MatchedClass } from './match.ts';
@@ -85,16 +85,16 @@ function hasParticipants({ results }: Stored, { identities }: MatchedClass): boo
   const participants = [...identities.values()]
     .flatMap(({ comparedId, entries }) => (comparedId === undefined ? entries : []))
     .flatMap(({ listedId, keys }) =>
-      listedId?.platform === 'Moodle'
-        ? [...keys].filter((key) => participantNumber(key) === listedId.id)
-        : [],
+      listedId === undefined
+        ? []
+        : [...keys].filter((key) => listOf(listedId.platform).participantIn?.(key) === listedId.id),
     );
   return participants.filter((key) => known.has(key)).length * 2 > participants.length;
 }
 
-/** Moodle's number for a group lasts the whole term. */
+/** A group's number lasts the whole term. */
 function hasUniqueName({ platform, students: [person] }: Submission, { entries }: Identity): boolean {
-  if (platform !== 'Moodle') return platform !== undefined;
+  if (!downloadOf(platform).numbersGroups) return platform !== undefined;
   return person !== undefined && entries.some((entry) => hasName(entry, person));
 }
 

@@ -2,10 +2,12 @@
 import { claim, type Claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import { endsBeforeDue, lateness, type LatePolicy } from '../time/late.ts';
-import { formatUtc, isInUtc } from '../time/moments.ts';
+import { isInUtc } from '../time/moments.ts';
 import { DAY_MS, zonesWithAnyChange } from '../time/zones.ts';
 import { conflictsWith } from './reconcile.ts';
-import { lastPushMs, timeClaimsOf, type SourcedTime, type Timing } from './time-claims.ts';
+import { timeClaimsOf, type SourcedTime } from './time-claims.ts';
+import { lastPushMs, type Timing } from '../time/timing.ts';
+import { CHECK_EXTENSION, LATE_BUT_EARLY, NOT_MARKED } from '../platforms/lateness.ts';
 
 /** No assignment is open for this long, so a time that far from the deadline probably has the wrong year. */
 const TOO_FAR_MS = 200 * DAY_MS;
@@ -17,13 +19,6 @@ const CORRECT_YEAR =
 const CHECK_TIME =
   'Check the time in the column "handed in", and `due` and `zone` in grading.yaml. ' +
   'If they are right, accept the points.';
-const CHECK_EXTENSION =
-  'Check `due` and `zone` in grading.yaml. If the student has their own due date, list it in a column "extension".';
-const CHECK_STATUS =
-  'Put the time that counts in a column "handed in" of a later list. If the points are right, accept them.';
-const CHECK_PROFILE =
-  "Set the time zone in your Moodle profile to the course's, and download the worksheet again. " +
-  'Check `due` and `zone` in grading.yaml too. If all of them are right, accept the points.';
 
 /** Lists the doubts about a submission's lateness. */
 export function doubtsOnTime(timing: Timing): Hold[] {
@@ -52,7 +47,7 @@ function withoutTime(timing: Timing): Hold[] {
     const text = 'The platform marked this as late, but the due date is many months away.';
     return [{ ...hold('odd-date', text, CORRECT_YEAR), claims: claims.map((one) => one.claim) }];
   }
-  // Canvas's only due date is the last lab's, so its silence can't date the work for an earlier lab.
+  // A platform's only due date is the last lab's, so its silence can't date the work for an earlier lab.
   if (claims.some(({ kind }) => kind === 'no mark')) return [];
   const [conflict] = conflictsWith(0, claims, (ms) => costAt(own, ms)).toReversed();
   if (conflict !== undefined) return [{ ...describeConflict(conflict, timing), claims: [conflict.claim] }];
@@ -60,9 +55,8 @@ function withoutTime(timing: Timing): Hold[] {
   return [{ ...hold('no-time', 'No list says when this was handed in.'), claims: [] }];
 }
 
-function describeConflict({ kind, claim: { value }, ranges }: SourcedTime, timing: Timing): Hold {
-  const { timeMs, policies, lastDueMs } = timing;
-  switch (kind) {
+function describeConflict(conflict: SourcedTime, { timeMs }: Timing): Hold {
+  switch (conflict.kind) {
     case 'late mark':
       return timeMs === undefined
         ? hold('marked-late', 'The platform marked this as late but gave no time.')
@@ -71,47 +65,9 @@ function describeConflict({ kind, claim: { value }, ranges }: SourcedTime, timin
       return hold('disputed-lateness', NOT_MARKED, CHECK_EXTENSION);
     case 'new upload':
       return hold('marked-late', 'This is a new upload, but its listed time is that of the earlier one.');
-    case 'push': {
-      const time = formatUtc(Date.parse(value));
-      return hold('late-push', `The work was pushed at ${time}, but that time wasn't used for the penalty.`);
-    }
-    case 'commit': {
-      const time = formatUtc(Date.parse(value));
-      return hold(
-        'late-push',
-        `The graded commit is from ${time}, but that time wasn't used for the penalty.`,
-      );
-    }
-    case 'no extensions':
-      return hold('unknown-extensions', "The work is late, and Gradescope's download has no extensions.");
-    case 'Canvas':
-      return ranges.some(({ fromMs }) => fromMs === 0)
-        ? hold('disputed-lateness', NOT_MARKED, CHECK_EXTENSION)
-        : hold('disputed-lateness', SET_BY_HAND, CHECK_STATUS);
-    case 'Moodle': {
-      const isPunctual = policies.every(({ dueMs }) => (timeMs ?? 0) <= dueMs);
-      const text = `Moodle says "${value}", but by the listed time, the work is ${ownLateness(timing)} late.`;
-      if (isPunctual) return hold('marked-late', LATE_BUT_EARLY, CHECK_PROFILE);
-      return hold('disputed-lateness', value === '' ? NOT_MARKED : text, CHECK_PROFILE);
-    }
-    case 'Gradescope': {
-      const text = `Gradescope counts this as ${value} late, not ${ownLateness(timing)}.`;
-      if (ranges.every(({ toMs }) => toMs < Math.max(timeMs ?? 0, lastDueMs)))
-        return hold('disputed-lateness', text);
-      return hold('disputed-lateness', text, "Set `due` in grading.yaml to Gradescope's due date.");
-    }
+    case 'platform':
+      return conflict.describe();
   }
-}
-
-const LATE_BUT_EARLY = 'The platform marked this as late, but its listed time is before the deadline.';
-const SET_BY_HAND = 'The lateness that was entered on Canvas gives another penalty than the submission time.';
-const NOT_MARKED = "The listed time is after the deadline, but the platform didn't mark this as late.";
-
-/** Formats our own count as Gradescope does, such as `73:00:01`. */
-function ownLateness({ timeMs = 0, lastDueMs }: Timing): string {
-  const seconds = Math.floor(Math.max(0, timeMs - lastDueMs) / 1000);
-  const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
-  return parts.map((part) => String(part).padStart(2, '0')).join(':');
 }
 
 /**

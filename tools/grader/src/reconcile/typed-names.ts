@@ -70,10 +70,10 @@ function numbersIn(name: string): string[] {
 }
 
 /**
- * Finds the student in the name that Brightspace gives a submission. Its ids aren't in the gradebook, but some sites
+ * Finds the student in a platform's name for them, if its ids aren't in any list. Some sites of Brightspace
  * add the username or the student's number. Every word must belong to the student, because any other could be a group.
  */
-export function ownerInBrightspace(name: string, roster: Roster): RosterEntry | undefined {
+export function ownerOfWords(name: string, roster: Roster): RosterEntry | undefined {
   const words = wordsOf(name);
   const [only, ...others] = roster.filter((entry) => {
     const keys = [...entry.keys].map(wordsOf);

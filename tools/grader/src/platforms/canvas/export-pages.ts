@@ -1,4 +1,6 @@
 import { gzipSync, strToU8, zipSync } from 'fflate/browser';
+import type { SubmissionResult } from '../../formats/results.ts';
+import { readExportNames } from '../export-names.ts';
 
 /*
  * "Re-Upload Submissions" in Canvas finds a submission by the two numbers in a file's name. Canvas then renames our
@@ -15,6 +17,14 @@ export const PAGE = 'report.html';
 export interface Feedback {
   readonly html: string;
   readonly lines: readonly string[];
+}
+
+/** Returns the name of the student's upload in a Canvas export. If it's a folder, the teacher has unpacked a zip. */
+export function canvasUpload({ exportName = '' }: SubmissionResult): string | undefined {
+  const name = exportName.replace(/(\.zip)?\/$/i, '.zip');
+  return readExportNames([name]).get(name)?.platform === 'Canvas' && !name.includes('_assignsubmission_')
+    ? name
+    : undefined;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { shortPoints, toJson } from '@lockstep/runs';
 import { BadGrading } from '../../formats/bad-grading.ts';
 import type { Results } from '../../formats/results.ts';
-import type { Exported, ExportInput } from '../../publish/export/export-input.ts';
+import type { Exported, Exporter, ExportInput } from '../../publish/export/export-input.ts';
 import { whyNoScore } from '../../publish/export/held.ts';
 import { explain, onlyRow, reportedItems, reportedTests } from '../../publish/export/one-row.ts';
 
@@ -17,8 +17,15 @@ const IDENTITY = {
   release: 'RELEASE_URL',
 } as const;
 
+/** The format `classroom50`. */
+export const classroom50: Exporter = {
+  about: 'result.json for Classroom 50 (one submission)',
+  write: toClassroom50,
+  isFeedback: true,
+};
+
 /** Formats one submission's results for Classroom 50 (`classroom50/result/v1`). */
-export function toClassroom50(input: ExportInput): Exported {
+function toClassroom50(input: ExportInput): Exported {
   const { results, env } = input;
   const row = onlyRow(input, 'Classroom 50');
   const refusal = whyNoScore(row, input.speech);

@@ -1,7 +1,7 @@
 import { count, shortPoints, sum, toJson } from '@lockstep/runs';
 import { visibleLines } from '@lockstep/test-harness/trace';
 import type { ManualResult, SubmissionResult } from '../../formats/results.ts';
-import type { Exported, ExportInput } from '../../publish/export/export-input.ts';
+import type { Exported, Exporter, ExportInput } from '../../publish/export/export-input.ts';
 import { isHeld, whyNoScore } from '../../publish/export/held.ts';
 import {
   explain,
@@ -20,8 +20,15 @@ import { circumstancesOf, summaryOf } from '../../publish/export/summary.ts';
  * penalties and overrides.
  */
 
+/** The format `gradescope`. */
+export const gradescope: Exporter = {
+  about: 'results.json for a Gradescope autograder (one submission)',
+  write: toGradescope,
+  isFeedback: true,
+};
+
 /** Formats one submission's results for Gradescope. A held grade has only a message for the student. */
-export function toGradescope(input: ExportInput): Exported {
+function toGradescope(input: ExportInput): Exported {
   const row = onlyRow(input, 'A Gradescope autograder');
   const why = whyNoScore(row, input.speech);
   if (why === undefined) return { content: withScore(input, row), notes: [] };

@@ -6,6 +6,7 @@ import { BadGrading } from '../../formats/bad-grading.ts';
 import type { Person } from '../../formats/submission.ts';
 import { readText } from '../../formats/tables.ts';
 import { yamlTokens } from '../../formats/yaml-depth.ts';
+import type { MetadataEntry } from '../platform.ts';
 
 const text = z.union([z.string(), z.number()]).nullish();
 
@@ -18,21 +19,11 @@ const entrySchema = z.looseObject({
 /** The file in an export that lists the students of each folder. */
 export const METADATA = 'submission_metadata.yml';
 
-/** Gradescope's entry for one submission. */
-export interface GradescopeEntry {
-  readonly students: readonly Person[];
-  readonly handedInAt?: string;
-  /** The end of an extension, in ISO 8601. For a group it is the latest of any member. */
-  readonly extendedTo?: string;
-  /** The assignment's due date, in ISO 8601. */
-  readonly classDue?: string;
-}
-
 /**
  * Reads the students and times in an export's `submission_metadata.yml`, keyed by folder name. Returns an empty map
  * if the file is missing or isn't YAML. Throws `BadGrading` if it isn't valid text, or is past a limit.
  */
-export function readGradescope(folder: string): ReadonlyMap<string, GradescopeEntry> {
+export function readGradescope(folder: string): ReadonlyMap<string, MetadataEntry> {
   const file = join(folder, METADATA);
   if (!existsSync(file)) return new Map();
   const entries = Object.entries(readYaml(file));
@@ -44,7 +35,7 @@ export function readGradescope(folder: string): ReadonlyMap<string, GradescopeEn
   );
 }
 
-function entryOf(entry: z.infer<typeof entrySchema>): GradescopeEntry {
+function entryOf(entry: z.infer<typeof entrySchema>): MetadataEntry {
   const students = (entry[':submitters'] ?? []).flatMap((one): Person[] => {
     const [name, email] = [asText(one[':name']), asText(one[':email'])];
     const id = asText(one[':sid']) ?? email ?? name;
@@ -94,7 +85,7 @@ const metadataSchema = z.looseObject({
 function datesIn({
   assignment,
   users,
-}: z.infer<typeof metadataSchema>): Pick<GradescopeEntry, 'extendedTo' | 'classDue'> {
+}: z.infer<typeof metadataSchema>): Pick<MetadataEntry, 'extendedTo' | 'classDue'> {
   const dueMs = (of: z.infer<typeof dates>): number => Date.parse(of?.due_date ?? '') || 0;
   const latest = Math.max(0, ...users.map((user) => dueMs(user.assignment)));
   return {
@@ -107,7 +98,7 @@ function datesIn({
  * Reads the students, time and extension of the submission in a Gradescope autograder. Returns `undefined` for any
  * other folder.
  */
-export function readAutograder(submission: string): GradescopeEntry | undefined {
+export function readAutograder(submission: string): MetadataEntry | undefined {
   const file = join(dirname(submission), ONE_METADATA);
   if (!existsSync(file)) return undefined;
   const source = readText(file);

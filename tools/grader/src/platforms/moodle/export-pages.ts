@@ -2,9 +2,10 @@
  * Moodle finds the owner of a feedback file by the number in its name, and silently ignores a file without one. In an
  * assignment for groups, it reads that number as a group's.
  */
-import { readExportNames, type ExportName } from '../export-names.ts';
+import { readExportNames } from '../export-names.ts';
 import { participantNumber } from './worksheet.ts';
 import type { Results, SubmissionResult } from '../../formats/results.ts';
+import type { ExportName } from '../platform.ts';
 
 /** True if the class was downloaded from Moodle. */
 export function isFromMoodle({ submissions }: Results): boolean {

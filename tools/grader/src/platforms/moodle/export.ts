@@ -7,7 +7,7 @@ import { BadGrading } from '../../formats/bad-grading.ts';
 import { isLocked, participantNumber, worksheetLayout, type WorksheetLayout } from './worksheet.ts';
 import type { TableRow } from '../../formats/tables.ts';
 import { meansWork, namesLab } from '../../reconcile/column-lab.ts';
-import type { Exported, ExportInput } from '../../publish/export/export-input.ts';
+import type { Exported, Exporter, ExportInput } from '../../publish/export/export-input.ts';
 import { fillColumn } from '../../publish/export/fill-column.ts';
 import { Gradebook, linesOf, readGradebook, type Download } from '../../publish/export/gradebook.ts';
 
@@ -15,8 +15,14 @@ const SKIPS_ROWS =
   'Moodle skips a row if its grade or feedback has changed since you downloaded the worksheet. If its preview ' +
   'lacks a student, download the worksheet again and repeat the export.';
 
+/** The format `moodle`. */
+export const moodle: Exporter = {
+  about: 'your Moodle grading worksheet (--roster) with the points filled in',
+  write: fillMoodleWorksheet,
+};
+
 /** Fills in a Moodle grading worksheet, in any language. */
-export function fillMoodleWorksheet(input: ExportInput): Exported {
+function fillMoodleWorksheet(input: ExportInput): Exported {
   const download = readGradebook(input, 'Moodle');
   const { file, table } = download;
   const layout = worksheetLayout(table);

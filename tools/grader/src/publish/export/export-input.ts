@@ -54,3 +54,13 @@ export interface Exported {
   /** For a platform's gradebook, the history with this export. */
   readonly history?: ExportHistory;
 }
+
+/** Writes results in one format. */
+export interface Exporter {
+  /** A short description for the list of formats. */
+  readonly about: string;
+  /** Throws `BadGrading` if the format needs more information. */
+  readonly write: (input: ExportInput) => Exported;
+  /** The format may report the tests' score before a person has given the other points. */
+  readonly isFeedback?: true;
+}

@@ -1,4 +1,10 @@
-/* Fills in one column of a gradebook, and names the students who are left out. */
+/*
+ * Fills in one column of a gradebook, and names the students who are left out.
+ *
+ * A platform imports the same list that it exported, with the points filled in. To leave a cell alone, we leave out
+ * its row, because an empty cell would erase the points. All other cells stay unchanged, unless a spreadsheet would
+ * run them as formulas.
+ */
 import { shortPoints } from '@lockstep/runs';
 import { hasName, personFinder, type KnownPerson } from '../../read/lists/find-people.ts';
 import { findInRoster, type RosterEntry } from '../../read/lists/roster.ts';

@@ -4,7 +4,6 @@ import { strToU8, zipSync } from 'fflate/browser';
 import type { VNode } from 'preact';
 import { BadGrading } from '../../formats/bad-grading.ts';
 import { hasNotRun } from '../report/cause.ts';
-import { readExportNames } from '../../platforms/export-names.ts';
 import { renderDocument } from '../report/document.tsx';
 import {
   describeCost,
@@ -19,7 +18,7 @@ import {
 } from '../report/language.ts';
 import { LabRemarks } from '../report/lab-remarks.tsx';
 import type { Results, SubmissionResult, Times } from '../../formats/results.ts';
-import { EPOCH, feedbackAs, PAGE } from '../../platforms/canvas/export-pages.ts';
+import { canvasUpload, EPOCH, feedbackAs, PAGE } from '../../platforms/canvas/export-pages.ts';
 import type { Exported, ExportInput } from './export-input.ts';
 import { isHeld, notesOnHeld } from './held.ts';
 import { isFromMoodle, moodleNameOf } from '../../platforms/moodle/export-pages.ts';
@@ -84,14 +83,6 @@ function fileNameOf(name: string): string {
   // Keep the hash, which tells apart names that differ only in punctuation.
   const readable = name.replace(/[^\p{L}\p{M}\p{N}_-]+/gu, '-').replace(/^-+|-+$/g, '') || 'submission';
   return `${readable.replace(/(?<=^.{50}).+/u, '')}${safe.slice(safe.lastIndexOf('-'))}`;
-}
-
-/** Returns the name of the student's upload in a Canvas export. If it's a folder, the teacher has unpacked a zip. */
-function canvasUpload({ exportName = '' }: SubmissionResult): string | undefined {
-  const name = exportName.replace(/(\.zip)?\/$/i, '.zip');
-  return readExportNames([name]).get(name)?.platform === 'Canvas' && !name.includes('_assignsubmission_')
-    ? name
-    : undefined;
 }
 
 /** The page goes inside a submitted folder, or takes the name of a submitted file. */

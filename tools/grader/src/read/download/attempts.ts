@@ -7,8 +7,9 @@ import { readdirSync, type Dirent } from 'node:fs';
 import { join } from 'node:path';
 import { contentOf } from './file-digests.ts';
 import { parseMoment } from '../../time/moments.ts';
-import { exportNameOf, type ExportName } from '../../platforms/export-names.ts';
+import { exportNameOf } from '../../platforms/export-names.ts';
 import type { Person } from '../../formats/submission.ts';
+import type { ExportName } from '../../platforms/platform.ts';
 
 /*
  * Blackboard and Brightspace export every attempt of a student. The last attempt that contains code counts. Students

@@ -4,7 +4,7 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { unzipSync, type UnzipFileInfo } from 'fflate/browser';
 import { readExportNames } from '../../platforms/export-names.ts';
-import { METADATA } from '../../platforms/gradescope/metadata.ts';
+import { platformOfMetadata } from '../../platforms/platforms.ts';
 
 /** Node reads no file above 2 GiB in one piece. The same size limits what a class's zip unpacks to. */
 export const CLASS_ZIP_LIMITS = { size: { mib: 2000, of: "a class's zip" }, entries: 1_000_000 } as const;
@@ -12,7 +12,8 @@ export const CLASS_ZIP_LIMITS = { size: { mib: 2000, of: "a class's zip" }, entr
 /** If the archive is the export of a whole class, returns the platform that made it. */
 export function platformOfArchive(path: string): string | undefined {
   const names = filesIn(path).map(({ name }) => name.split('/'));
-  if (names.some((parts) => parts.at(-1) === METADATA)) return 'Gradescope';
+  const [described] = names.flatMap((parts) => platformOfMetadata(parts.at(-1) ?? '') ?? []);
+  if (described !== undefined) return described;
   const exported = [...readExportNames([...new Set(names.map(([first = '']) => first))]).values()];
   const [first, ...others] = exported;
   return others.some(({ id }) => id !== first?.id) ? first?.platform : undefined;

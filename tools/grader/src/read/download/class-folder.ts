@@ -6,15 +6,11 @@ import { ARCHIVE_NAME, isIgnored, show } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { chooseAttempt, type Chosen, type Upload } from './attempts.ts';
 import { remarksOnIgnored, type Remarks } from './ignored-files.ts';
-import { hold } from '../../formats/holds.ts';
-import {
-  exportNameOf,
-  platformIdOf,
-  readExportNames,
-  type ExportName,
-} from '../../platforms/export-names.ts';
+import { hold, type Hold } from '../../formats/holds.ts';
+import { exportNameOf, platformIdOf, readExportNames } from '../../platforms/export-names.ts';
 import { doubtOnGarbledWork } from './garbled-names.ts';
-import { METADATA, readGradescope, type GradescopeEntry } from '../../platforms/gradescope/metadata.ts';
+import type { ExportName, MetadataEntry } from '../../platforms/platform.ts';
+import { downloadOf, readMetadata } from '../../platforms/platforms.ts';
 import { looseFiles, type LooseFile } from './loose-files.ts';
 import { ownNames, withLowerExtension } from './renamed-files.ts';
 import { ROUTINE_NOTES } from './routine-notes.ts';
@@ -43,18 +39,12 @@ type Problem = Pick<Submission, 'problem' | 'hasSeveral'>;
 
 const SOURCE = /\.(ts|mts|json|go|mod)$/;
 
-const UNLISTED = hold(
-  'unclear-owner',
-  `${METADATA} is unreadable or doesn't list this submission.`,
-  'Export the submissions again.',
-);
-
 /** A folder that holds the submissions of a class. */
 export class ClassFolder {
   readonly #folder: string;
   readonly #labs: readonly LabInfo[];
   readonly #entries: ReadonlySet<string>;
-  readonly #gradescope: ReadonlyMap<string, GradescopeEntry>;
+  readonly #metadata: ReadonlyMap<string, MetadataEntry>;
   readonly #piles = new Map<string, Pile>();
   readonly #strays: string[] = [];
 
@@ -62,7 +52,7 @@ export class ClassFolder {
     this.#folder = folder;
     this.#labs = labs;
     this.#entries = new Set(labs.map(({ entry }) => entry));
-    this.#gradescope = readGradescope(folder);
+    this.#metadata = readMetadata(folder);
   }
 
   submissions(): Submission[] {
@@ -124,7 +114,7 @@ export class ClassFolder {
 
   #submission(pile: Pile): Submission {
     const known = pile.folders
-      .map((path) => this.#gradescope.get(basename(path)))
+      .map((path) => this.#metadata.get(basename(path)))
       .find((one) => one !== undefined);
     const [first] = pile.exports;
     const { person, handedIn, exportName = firstOf(pile) } = pile.attempt ?? {};
@@ -135,7 +125,7 @@ export class ClassFolder {
     const holds = [
       ...ofFiles,
       ...doubtOnGarbledWork(pile.folders),
-      ...(first?.platform === 'Gradescope' && known === undefined ? [UNLISTED] : []),
+      ...(known === undefined ? doubtOnUnlisted(first) : []),
     ];
     const previous = pile.attempt?.before && this.#submissionOf(pile.attempt.before);
     return {
@@ -329,4 +319,12 @@ export function classItems(folder: string): ClassItem[] {
 function isResults(folder: string): boolean {
   const has = (name: string): boolean => existsSync(join(folder, name));
   return ['results.json', 'times.json', 'report.html'].every(has) || has('unfinished/report.html');
+}
+
+/** Holds a submission that its platform's metadata should have listed. */
+function doubtOnUnlisted(name: ExportName | undefined): Hold[] {
+  const { metadata } = downloadOf(name?.platform);
+  if (metadata === undefined) return [];
+  const text = `${metadata.file} is unreadable or doesn't list this submission.`;
+  return [hold('unclear-owner', text, 'Export the submissions again.')];
 }

@@ -5,13 +5,9 @@ import { ARCHIVE_NAME, isIgnored } from '@lockstep/test-harness/load';
 import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
 import { platformOfArchive } from './class-archive.ts';
 import { classItems, archiveWithin, ClassFolder, type ClassItem } from './class-folder.ts';
-import {
-  exportNameOf,
-  platformIdOf,
-  readExportNames,
-  type ExportName,
-} from '../../platforms/export-names.ts';
-import { METADATA, readGradescope, readAutograder } from '../../platforms/gradescope/metadata.ts';
+import { exportNameOf, platformIdOf, readExportNames } from '../../platforms/export-names.ts';
+import type { ExportName } from '../../platforms/platform.ts';
+import { downloadOf, METADATA_FILES, readMetadata, readMetadataBeside } from '../../platforms/platforms.ts';
 import { importsOf } from './renamed-files.ts';
 import { refuseGarbledNames } from './garbled-names.ts';
 import { unpackClass } from './unpack-class.ts';
@@ -111,7 +107,7 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
   if (!stats.isDirectory()) {
     throw new NothingToGrade(`${path} isn't a folder, a TypeScript file, or a zip or tar archive.`);
   }
-  if (labs.some((lab) => holdsWork(absolute, lab)) || readAutograder(absolute) !== undefined)
+  if (labs.some((lab) => holdsWork(absolute, lab)) || readMetadataBeside(absolute) !== undefined)
     return [alone(absolute, archiveWithin(absolute))];
   if (isOfOneStudent(absolute)) return [alone(absolute, archiveWithin(absolute))];
   return classIn(absolute, labs);
@@ -185,11 +181,9 @@ function holdsWork(folder: string, { entry, id }: LabInfo): boolean {
 /** True if a platform made this folder for one student. */
 function isOfOneStudent(folder: string): boolean {
   const own = basename(folder);
-  const platform = readExportNames([own]).get(own)?.platform;
-  if (platform !== 'Canvas')
-    return platform === 'Moodle' || platform === 'Brightspace' || readGradescope(dirname(folder)).has(own);
-  // A name in Canvas's format is ambiguous. The folder could be one student's unpacked archive, or a class folder
-  // whose name happens to contain numbers.
+  const { hasAmbiguousNames, hasStudentFolders } = downloadOf(readExportNames([own]).get(own)?.platform);
+  if (!hasAmbiguousNames) return hasStudentFolders ?? readMetadata(dirname(folder)).has(own);
+  // The folder could be one student's unpacked archive, or a class folder whose name happens to contain numbers.
   const [only, ...others] = classItems(folder);
   return only !== undefined && others.length === 0 && only.known === undefined;
 }
@@ -209,7 +203,7 @@ function classWithin(folder: string, labs: readonly LabInfo[]): string {
   if (holdsGo(inner)) return folder;
   const within = classItems(inner);
   const ids = new Set(within.flatMap(({ known }) => known?.id ?? []));
-  if (existsSync(join(inner, METADATA)) || ids.size > 1) return inner;
+  if (METADATA_FILES.some((file) => existsSync(join(inner, file))) || ids.size > 1) return inner;
   const isWork = ({ item }: ClassItem, lab: LabInfo): boolean =>
     item.isDirectory() ? holdsWork(join(inner, item.name), lab) : ARCHIVE_NAME.test(item.name);
   if (labs.every((lab) => within.filter((item) => isWork(item, lab)).length < 2)) return folder;
@@ -227,10 +221,10 @@ function classWithin(folder: string, labs: readonly LabInfo[]): string {
 function alone(path: string, work = path): Submission {
   const own = basename(path);
   const exported = readExportNames([own]).get(own);
-  const gradescope = readGradescope(dirname(path)).get(own) ?? readAutograder(path);
-  const isKnown = exported !== undefined && exported.platform !== 'Gradescope';
+  const metadata = readMetadata(dirname(path)).get(own) ?? readMetadataBeside(path);
+  const isKnown = exported !== undefined && downloadOf(exported.platform).metadata === undefined;
   const person = isKnown ? [{ id: exported.id, ...nameOf(exported) }] : [];
-  const students = gradescope?.students ?? person;
+  const students = metadata?.students ?? person;
   const name = students.map(({ id }) => id).join('+') || own.replace(ARCHIVE_NAME, '');
   return {
     name,
@@ -241,9 +235,9 @@ function alone(path: string, work = path): Submission {
     ...(isKnown ? { platform: exported.platform, exportName: exportNameOf(path) } : {}),
     ...(exported?.attempt === undefined ? {} : { handedIn: exported.attempt }),
     ...(exported?.isLate === true ? { isMarkedLate: true as const } : {}),
-    ...(gradescope?.extendedTo === undefined ? {} : { extendedTo: gradescope.extendedTo }),
-    ...(gradescope?.classDue === undefined ? {} : { classDue: gradescope.classDue }),
-    ...(gradescope?.handedInAt === undefined ? {} : { handedInAt: gradescope.handedInAt }),
+    ...(metadata?.extendedTo === undefined ? {} : { extendedTo: metadata.extendedTo }),
+    ...(metadata?.classDue === undefined ? {} : { classDue: metadata.classDue }),
+    ...(metadata?.handedInAt === undefined ? {} : { handedInAt: metadata.handedInAt }),
   };
 }
 

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { BadGrading } from '../../formats/bad-grading.ts';
-import { isCanvasSubmissions, readCanvasSubmissions } from '../../platforms/canvas/submissions.ts';
+import { readerOfList } from '../../platforms/platforms.ts';
 import { worksheetLayout } from '../../platforms/moodle/worksheet.ts';
 import type { RosterEntry, SectionDue } from '../../formats/roster-entry.ts';
 import type { GradingConfig, RosterColumns } from '../../formats/schema.ts';
@@ -41,7 +41,7 @@ export function openLists(
   const all = [names, groups].flat().map((name, i): ListFile => {
     const [file, isClass] = [resolve(folder, name), i < names.length];
     const namedBy = shared === undefined ? undefined : i < shared ? 'term' : 'assignment';
-    if (isCanvasSubmissions(file)) return { file, table: undefined, namedBy, isClass };
+    if (readerOfList(file) !== undefined) return { file, table: undefined, namedBy, isClass };
     if (isClass && i > 0 && namedBy !== 'term' && !existsSync(file))
       throw new BadGrading(
         `There is no file ${file}. A new list of times and extensions begins with "id,handed in,extra days".`,
@@ -90,7 +90,7 @@ export function parseList(
 ): ReadRoster {
   const list =
     table === undefined
-      ? { roster: readCanvasSubmissions(file), notes: [], doubts: [], columns: [] }
+      ? { roster: readerOfList(file)?.read(file) ?? [], notes: [], doubts: [], columns: [] }
       : parseRoster(file, table, columns, isFirst);
   const dated = list.roster.find(isDated);
   if (namedBy === 'term' && dated !== undefined) {

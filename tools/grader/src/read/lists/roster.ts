@@ -1,12 +1,8 @@
 import type { Extension, RosterEntry } from '../../formats/roster-entry.ts';
 import { parseMoment, withPlainDates } from '../../time/moments.ts';
 import { participantNumber, worksheetLayout } from '../../platforms/moodle/worksheet.ts';
-import {
-  latenessOnGradescope,
-  latenessOnMoodle,
-  presenceIn,
-  presenceInColumns,
-} from '../../platforms/list-claims.ts';
+import { claimsInLine } from '../../platforms/platforms.ts';
+import { presenceIn, presenceInColumns } from '../../platforms/presence.ts';
 import * as usual from './roster-columns.ts';
 import type { RosterColumns } from '../../formats/schema.ts';
 import { BadGrading } from '../../formats/bad-grading.ts';
@@ -247,28 +243,33 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
   if (rounded !== undefined)
     throw new BadGrading(`${where}: a spreadsheet has rounded the id "${rounded}". Export the list again.`);
   const [group, github] = [plainNumber(cell(row, at.group)), plainNumber(cell(row, at.github))];
-  const [repository, submissionTag] = [repositoryOf(row, at), tagIn(cell(row, at.submissionTag))];
+  const repository = repositoryOf(row, at);
   const [status = '', ...remarks] = cell(row, at.status).split(' - ');
   const { handedIn: modified, ...extension } = timesOf(where, row, at);
   const presence = presenceIn(status) ?? presenceIn(modified ?? '');
   // The time of a reopened attempt is when the teacher reopened it.
   const handedIn = presence?.state === 'reopened' ? undefined : modified;
-  const isOnMoodle = participantNumber(cell(row, at.participant)) !== undefined;
-  const lateness =
-    isOnMoodle && status !== '' && handedIn !== undefined
-      ? latenessOnMoodle(remarks, extension.extendedTo)
-      : latenessOnGradescope(cell(row, at.lateness));
+  const { listedId, hasTypedScore, ...claims } = claimsInLine({
+    place: where,
+    participant: cell(row, at.participant),
+    status,
+    remarks,
+    lateness: cell(row, at.lateness),
+    submissionId: plainNumber(cell(row, at.submissionId)),
+    submissionTag: cell(row, at.submissionTag),
+    handedIn,
+    extendedTo: extension.extendedTo,
+  });
   const columns = presenceInColumns(row);
   const submitted = {
     ...(handedIn === undefined ? {} : { handedIn }),
     ...(repository === '' ? {} : { repository }),
-    ...(submissionTag === '' ? {} : { submissionTag, ...pushTimeIn(submissionTag) }),
     ...(status === '' ? {} : { status }),
     ...(presence && { presence }),
     ...(columns.length > 0 && { columns }),
-    ...(lateness && { lateness }),
+    ...claims,
     // Without a time, the line only names a student, which is true for any assignment.
-    ...((handedIn ?? extension.extendedTo) === undefined ? {} : listedIdIn(where, row, at)),
+    ...((handedIn ?? extension.extendedTo) !== undefined && listedId && { listedId }),
   };
   return {
     id,
@@ -283,7 +284,7 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
     ...forTheTerm(where, row, at),
     ...(group === '' || NO_GROUP.test(group) ? {} : { group }),
     ...(github === '' ? {} : { github: github.toLowerCase() }),
-    ...(submissionTag.startsWith(TYPED_SCORE) ? { hasTypedScore: true } : submitted),
+    ...(hasTypedScore ? { hasTypedScore } : submitted),
     place: where,
     rows: [index],
   };
@@ -302,24 +303,6 @@ function forTheTerm(
   return { ...(days > 0 && { standingDays: days }), ...(section !== '' && { sections: [section] }) };
 }
 
-function listedIdIn(place: string, row: TableRow, at: Places): Pick<RosterEntry, 'listedId'> {
-  const participant = participantNumber(cell(row, at.participant));
-  if (participant !== undefined) return { listedId: { platform: 'Moodle', id: participant, place } };
-  const id = plainNumber(cell(row, at.submissionId));
-  return id === '' ? {} : { listedId: { platform: 'Gradescope', id, place } };
-}
-
-/** Returns a submission's tag. Classroom 50's "Download scores" has it only in the URL of its release. */
-function tagIn(text: string): string {
-  return text.replace(/^https?:.*\/releases\/tag\//, '').replace(/%2F/gi, '/');
-}
-
-/** Classroom 50 names the tag after the time of the push. Its other time is the commit's, which the student sets. */
-function pushTimeIn(tag: string): Pick<RosterEntry, 'pushedAt'> {
-  const [, day, time] = /^submit\/(\d{4}-\d\d-\d\d)T(\d\d-\d\d-\d\d)Z/.exec(tag) ?? [];
-  return time === undefined ? {} : { pushedAt: `${day}T${time.replaceAll('-', ':')}Z` };
-}
-
 /** Splits a group's line into one for each member. */
 function rowsOfMembers(row: TableRow, at: Places): TableRow[] {
   const header = usual.headerFor(at.keys, usual.MEMBERS);
@@ -330,9 +313,6 @@ function rowsOfMembers(row: TableRow, at: Places): TableRow[] {
     .map((one) => [one, ''] as const);
   return members.map((member) => ({ ...row, ...Object.fromEntries(names), [header]: member }));
 }
-
-/** Classroom 50 adds a row with this tag when a teacher types a score. The row's time isn't a submission time. */
-const TYPED_SCORE = 'submit/manual-';
 
 /** The labels that Moodle shows for students who aren't in a valid group. */
 const NO_GROUP = /^(not a member of any group|member of more than one group)/i;

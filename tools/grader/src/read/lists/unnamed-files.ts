@@ -2,7 +2,7 @@
 import { tokensOf, withoutZeros } from '@lockstep/runs';
 import { dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { BadGrading } from '../../formats/bad-grading.ts';
-import { isCanvasSubmissions } from '../../platforms/canvas/submissions.ts';
+import { readerOfList } from '../../platforms/platforms.ts';
 import type { Table } from '../../formats/tables.ts';
 import { filesIn } from '../../settings/files-in.ts';
 import { namedLists, otherSettings } from '../../settings/other-settings.ts';
@@ -86,7 +86,7 @@ const KINDS: readonly Kind[] = [
 export function doubtsOnUnnamedLists(read: ReadConfig, purpose: 'grading' | 'export'): string[] {
   const { config, folder } = read;
   const tableOf = (file: string): Table | undefined => {
-    if (isCanvasSubmissions(file)) return undefined;
+    if (readerOfList(file) !== undefined) return undefined;
     try {
       return readRosterTable(file, {}, config.encoding);
     } catch (error) {
