@@ -11,8 +11,8 @@ export { chooseCatalogue, gradedCatalogue, type Choice, type Purpose } from './s
 export { filesIn } from './settings/files-in.ts';
 export { foldersOf } from './read/lists/term-days.ts';
 export { describeGrading } from './score/describe-grading.ts';
-export { compareTerms, recordedTermsSchema, termsSchema } from './formats/terms.ts';
+export { compareTerms, recordedTermsSchema } from './formats/terms.ts';
 export type { Catalogue, KnownTerms, Terms, TermsDifference } from './formats/terms.ts';
 export { deductorInText } from './time/late.ts';
 export { lockstepVersion } from '@lockstep/runs';
-export { releaseNumberOf, upgradeTerms, versionOfRelease, type NumberedTerms } from './migrations/terms.ts';
+export { releaseNumberOf, upgradeTerms, type NumberedTerms } from './migrations/terms.ts';

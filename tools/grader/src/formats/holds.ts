@@ -168,7 +168,7 @@ export const HOLD_REASONS = {
 export type HoldReason = keyof typeof HOLD_REASONS;
 
 /** Accepts the id of a reason. */
-export const holdReasonSchema = z.enum(Object.keys(HOLD_REASONS) as [HoldReason, ...HoldReason[]]);
+const holdReasonSchema = z.enum(Object.keys(HOLD_REASONS) as [HoldReason, ...HoldReason[]]);
 
 /** These grades have no points that a teacher could accept. */
 const UNFINISHED = ['internal-error', 'interrupted', 'manual-points', 'needs-review'] as const;

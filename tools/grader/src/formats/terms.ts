@@ -33,7 +33,7 @@ const catalogue = z
 export type Catalogue = z.infer<typeof catalogue>;
 
 /** A field has the name of its setting in `grading.yaml`, and is `null` if that setting doesn't apply. */
-export const termsSchema = z.object({
+const termsSchema = z.object({
   catalogue,
   total: z.number(),
   points: points.describe('The public tests that count, with their points.'),

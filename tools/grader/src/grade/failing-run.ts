@@ -1,7 +1,7 @@
 import type { Engine } from '@lockstep/runs';
 import type { LabInfo, PartInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
-import type { Submission } from '../read/download/submissions.ts';
+import type { Submission } from '../formats/submission.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { Grading } from '../read/grading.ts';
 import type { LabPlan } from '../settings/plan.ts';

@@ -9,14 +9,12 @@ import type { SubmissionResult, Times } from '../formats/results.ts';
 import { checkLists, refuseUnknownStudents } from '../settle/check-lists.ts';
 import { matchClass, type Identity, type MatchedClass } from '../reconcile/match.ts';
 import { placeOf } from '../read/download/replacements.ts';
-import type { Submission } from '../read/download/submissions.ts';
+import type { Submission } from '../formats/submission.ts';
 import type { Grading } from '../read/grading.ts';
 import { SeedCheck } from '../run/seed-check.ts';
-import type { GradeOptions, GradeProgress } from '../score/grade-options.ts';
+import type { GradeOptions } from '../score/grade-options.ts';
 import { SubmissionGrader } from '../score/grade-submission.ts';
 import { ClassSettler } from '../settle/settle-class.ts';
-
-export type { Graded, GradeOptions, GradeProgress };
 
 /**
  * Grades a class. A submission can never make this function throw. After an internal error, its grade is

@@ -4,7 +4,7 @@ import { ANY_EDITION } from '../run/class-edition.ts';
 import type { LabInfo, Limits } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
 import { readRecords } from '../read/download/replacements.ts';
-import type { Submission } from '../read/download/submissions.ts';
+import type { Submission } from '../formats/submission.ts';
 import { notesOnUnpacked } from '../read/download/unpack-class.ts';
 import { latePolicy } from '../time/late.ts';
 import type { ResultsHeader } from '../formats/merge-rows.ts';

@@ -1,11 +1,12 @@
 import { jobBase, ReferenceShelf, sum, testsOf, type Engine } from '@lockstep/runs';
 import type { AskedRun, LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
-import type { Submission } from '../read/download/submissions.ts';
+import type { Submission } from '../formats/submission.ts';
+import type { GradeOptions, GradeProgress } from '../score/grade-options.ts';
 import type { Grading } from '../read/grading.ts';
 import type { FolderOptions } from './grade-folder.ts';
 import { Regrade } from './regrade.ts';
 import { searchOf } from '../settings/search-plan.ts';
-import { gradeClass, type GradeOptions, type GradeProgress } from './grade-class.ts';
+import { gradeClass } from './grade-class.ts';
 import { checkHiddenTests } from '../run/hidden-tests.ts';
 import type { ResultsFolder } from '../publish/folder/results-folder.ts';
 import type { SubmissionResult } from '../formats/results.ts';

@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { matchClass, type MatchedClass } from '../reconcile/match.ts';
 import { placeOf, Replacements } from '../read/download/replacements.ts';
 import { meantBy, selectStudents } from '../reconcile/select-students.ts';
-import type { Submission } from '../read/download/submissions.ts';
+import type { Submission } from '../formats/submission.ts';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { Grading } from '../read/grading.ts';
 import { isSearch } from '../settings/search-plan.ts';

@@ -16,7 +16,7 @@ export type NumberedTerms = Omit<KnownTerms, 'catalogue'> & {
 };
 
 /** Returns the version that a release's number stands for. */
-export function versionOfRelease(release: number): string {
+function versionOfRelease(release: number): string {
   return `1.${Math.max(0, release - LAST_OF_1_0_0)}.0`;
 }
 

@@ -1,4 +1,5 @@
-import { findInRoster, type Roster, type RosterEntry } from '../read/lists/roster.ts';
+import { findInRoster, type Roster } from '../read/lists/roster.ts';
+import type { RosterEntry } from '../formats/roster-entry.ts';
 import type { Submission } from '../formats/submission.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { squeeze, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
-import type { RosterEntry } from '../read/lists/roster.ts';
+import type { RosterEntry } from '../formats/roster-entry.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import { claim, type Presence } from '../formats/claims.ts';
 import type { Submission } from '../formats/submission.ts';

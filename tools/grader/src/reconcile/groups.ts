@@ -1,5 +1,6 @@
 import { squeeze, withoutZeros, wordsOf } from '@lockstep/runs';
-import { findInRoster, type Roster, type RosterEntry } from '../read/lists/roster.ts';
+import { findInRoster, type Roster } from '../read/lists/roster.ts';
+import type { RosterEntry } from '../formats/roster-entry.ts';
 import type { Submission } from '../formats/submission.ts';
 import { downloadOf } from '../platforms/platforms.ts';
 

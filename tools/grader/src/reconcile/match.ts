@@ -1,6 +1,8 @@
 import { squeeze, UNREADABLE_WORK, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
-import { findInRoster, withList, type Roster, type RosterEntry } from '../read/lists/roster.ts';
+import { findInRoster, withList, type Roster } from '../read/lists/roster.ts';
+import type { RosterEntry } from '../formats/roster-entry.ts';
+import type { Person, Submission } from '../formats/submission.ts';
 import { aboutUploads, hold, type Hold } from '../formats/holds.ts';
 import { plainKey } from '../formats/tables.ts';
 import { matchClones } from './clones.ts';
@@ -10,7 +12,6 @@ import { adviceOnOwner, adviceOnPart } from './owner-advice.ts';
 import { evidenceInGradebook, evidenceInList, mentions } from './evidence.ts';
 import { remarksOnIgnored } from '../read/download/ignored-files.ts';
 import { hasName, mayBeSame, personFinder, type PersonFinder } from '../read/lists/find-people.ts';
-import type { Person, Submission } from '../read/download/submissions.ts';
 import { isNamedIn, ownerOfWords, ownerOfName } from './typed-names.ts';
 import { downloadOf } from '../platforms/platforms.ts';
 

@@ -1,6 +1,6 @@
 import { testsOf } from '@lockstep/runs';
 import { matchClass } from './match.ts';
-import type { Submission } from '../read/download/submissions.ts';
+import type { Submission } from '../formats/submission.ts';
 import { isSameRow, testIdsOf } from '../formats/merge-rows.ts';
 import { handedInMs } from './handed-in.ts';
 import type { Results } from '../formats/results.ts';

@@ -5,7 +5,7 @@ import { findInRoster, type Roster } from '../read/lists/roster.ts';
 import type { RowKey } from '../formats/merge-rows.ts';
 import type { SubmissionResult } from '../formats/results.ts';
 import { matchClass, meantPerhaps, personOf, type Identity, type MatchedClass } from './match.ts';
-import type { Submission } from '../read/download/submissions.ts';
+import type { Submission } from '../formats/submission.ts';
 
 /**
  * Narrows a class to the students with these names, ids or emails. Throws {@link BadGrading} for an unknown student.

@@ -1,5 +1,6 @@
 import { wordsOf } from '@lockstep/runs';
-import { findInRoster, type Roster, type RosterEntry } from '../read/lists/roster.ts';
+import { findInRoster, type Roster } from '../read/lists/roster.ts';
+import type { RosterEntry } from '../formats/roster-entry.ts';
 import { plainKey } from '../formats/tables.ts';
 
 /** An id of this length is unlikely to be an ordinary word or number in the middle of a name. */

@@ -2,7 +2,7 @@
 import type { Engine } from '@lockstep/runs';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { Dialect, LabInfo, Language } from '@lockstep/test-harness/runner';
-import type { Submission } from '../read/download/submissions.ts';
+import type { Submission } from '../formats/submission.ts';
 import type { SubmissionResult } from '../formats/results.ts';
 
 /** The setting that grades each student by the edition of their own code. */

@@ -95,7 +95,7 @@ export function refuseFault(signal: AbortSignal | undefined, internalError: stri
 }
 
 /** An internal error becomes a reason in the results, which have no secret seeds. */
-export function withoutSecretSeeds(
+function withoutSecretSeeds(
   error: string | undefined,
   runs: readonly RunRequest[],
   { hasSecret }: Grading,

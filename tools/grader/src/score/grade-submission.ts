@@ -42,7 +42,7 @@ import type { Identity } from '../reconcile/match.ts';
 import { otherVersions } from '../read/download/other-versions.ts';
 import { hashOfCode, hashOfFiles } from '../read/download/plain-code.ts';
 import { ROUTINE_NOTES } from '../read/download/routine-notes.ts';
-import type { Submission } from '../read/download/submissions.ts';
+import type { Submission } from '../formats/submission.ts';
 import { isShown } from '../read/grading.ts';
 import type { LabPlan } from '../settings/plan.ts';
 import { allowanceOf, describeOutOfTime, ranOutOfTime } from '../run/allowance.ts';

@@ -11,7 +11,7 @@ import { describeGrading } from '../score/describe-grading.ts';
 import { meansWork } from '../reconcile/column-lab.ts';
 import { Repository } from '../platforms/git/repository.ts';
 import { othersOf, type Absent, type Identity, type MatchedClass } from '../reconcile/match.ts';
-import type { Submission } from '../read/download/submissions.ts';
+import type { Submission } from '../formats/submission.ts';
 import type { Grading } from '../read/grading.ts';
 import { nothing } from '../score/unscored.ts';
 import type { GradeOptions } from '../score/grade-options.ts';

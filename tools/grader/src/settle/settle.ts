@@ -1,6 +1,6 @@
 import { sum } from '@lockstep/runs';
 import type { Identity } from '../reconcile/match.ts';
-import type { Person } from '../read/download/submissions.ts';
+import type { Person } from '../formats/submission.ts';
 import type { Grading } from '../read/grading.ts';
 import type { Override } from '../read/lists/overrides.ts';
 import { daysLeft } from '../read/lists/term-days.ts';

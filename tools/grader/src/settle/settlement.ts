@@ -2,7 +2,7 @@ import { deduct, roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { doubtOnDraft, doubtUntil } from '../reconcile/evidence.ts';
 import { handedInMs } from '../reconcile/handed-in.ts';
 import type { Identity } from '../reconcile/match.ts';
-import type { Person, Submission } from '../read/download/submissions.ts';
+import type { Person, Submission } from '../formats/submission.ts';
 import type { Grading } from '../read/grading.ts';
 import type { Override } from '../read/lists/overrides.ts';
 import { hold, type Hold } from '../formats/holds.ts';

@@ -2,7 +2,7 @@ import { COURSE, isInOtherLanguage, languageOf, locateEntry, misplacedWork } fro
 import type { Sources } from '@lockstep/test-harness/load';
 import { readSubmission, type LabInfo } from '@lockstep/test-harness/runner';
 import { followImports } from '../read/download/plain-code.ts';
-import type { Submission } from '../read/download/submissions.ts';
+import type { Submission } from '../formats/submission.ts';
 import type { Files } from './tokens.ts';
 
 const SCRIPT = /\.[cm]?[jt]sx?$/i;

@@ -49,7 +49,7 @@ const OFFSET = /(Z|UTC|GMT|[+-]\d{2}:?\d{2})$/i;
 const ZONE_NAME = /\s*\[([^\]]+)\]$|\s+([A-Za-z]+\/[\w/+-]+)$/;
 
 /** Parses a due date. A zone name in the text takes precedence over `named`. Throws {@link BadGrading}. */
-export function parseDue(text: string, named?: string): { dueMs: number; zone: string } {
+function parseDue(text: string, named?: string): { dueMs: number; zone: string } {
   const [, bracketed, bare] = ZONE_NAME.exec(text) ?? [];
   const time = text.replace(ZONE_NAME, '');
   const zone = bracketed ?? bare ?? named ?? OFFSET.exec(time)?.[1];

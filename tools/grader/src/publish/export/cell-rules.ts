@@ -53,7 +53,7 @@ export function pointsIn(text: string): number | null | undefined {
 }
 
 /** True if the grader found no upload from the student. */
-export function hasNoUpload({ labs, exportName }: SubmissionResult): boolean {
+function hasNoUpload({ labs, exportName }: SubmissionResult): boolean {
   const isEmpty = labs.every(
     ({ status, hash }) => status !== 'graded' && status !== 'refused' && hash === undefined,
   );

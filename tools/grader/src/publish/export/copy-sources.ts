@@ -10,7 +10,7 @@ import type { Grading } from '../../read/grading.ts';
 import { handedInMs } from '../../reconcile/handed-in.ts';
 import type { Baseline } from '../../similarity/similarity.ts';
 import { plainCode } from '../../read/download/plain-code.ts';
-import type { Submission } from '../../read/download/submissions.ts';
+import type { Submission } from '../../formats/submission.ts';
 
 const PRIVATE = { isPrivate: true };
 

@@ -7,7 +7,8 @@
  */
 import { shortPoints } from '@lockstep/runs';
 import { hasName, personFinder, type KnownPerson } from '../../read/lists/find-people.ts';
-import { findInRoster, type RosterEntry } from '../../read/lists/roster.ts';
+import { findInRoster } from '../../read/lists/roster.ts';
+import type { RosterEntry } from '../../formats/roster-entry.ts';
 import { BadGrading } from '../../formats/bad-grading.ts';
 import type { Results, SubmissionResult } from '../../formats/results.ts';
 import type { Person } from '../../formats/submission.ts';

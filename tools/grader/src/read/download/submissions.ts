@@ -13,8 +13,6 @@ import { refuseGarbledNames } from './garbled-names.ts';
 import { unpackClass } from './unpack-class.ts';
 import type { Person, Submission } from '../../formats/submission.ts';
 
-export type { Person, Submission };
-
 /** The submissions to grade, and the labs. */
 export interface ClassList {
   readonly submissions: readonly Submission[];

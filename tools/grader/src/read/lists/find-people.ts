@@ -1,5 +1,6 @@
 /* Finds the people of one list in another. Two students may share a name, so a name counts only if no id disagrees. */
-import { findInRoster, type Roster, type RosterEntry } from './roster.ts';
+import { findInRoster, type Roster } from './roster.ts';
+import type { RosterEntry } from '../../formats/roster-entry.ts';
 import type { Person } from '../../formats/submission.ts';
 import { plainKey } from '../../formats/tables.ts';
 

@@ -5,7 +5,8 @@ import type { SubmissionResult } from '../../formats/results.ts';
 import type { Person, Submission } from '../../formats/submission.ts';
 import { plainKey } from '../../formats/tables.ts';
 import type { ReadConfig } from '../../settings/read-settings.ts';
-import { findInRoster, type Roster, type RosterEntry } from './roster.ts';
+import { findInRoster, type Roster } from './roster.ts';
+import type { RosterEntry } from '../../formats/roster-entry.ts';
 import { foldersOf, resultsIn, studentsOf } from './term-days.ts';
 
 /** The students who have left the class, and whom the teacher's lists or settings still name. */

@@ -16,8 +16,6 @@ import {
   type TableRow,
 } from '../../formats/tables.ts';
 
-export type { RosterEntry };
-
 /** The students of a class. */
 export type Roster = readonly RosterEntry[];
 

@@ -113,7 +113,7 @@ function refuseOtherUnit(results: Results, { unit }: TermDays, folder: string): 
 }
 
 /** Asks for a regrade of results whose late days are out of date. */
-export function otherPolicyNote(folder: string): string {
+function otherPolicyNote(folder: string): string {
   return `${shown(folder)} has another due date or late penalty than the settings. Grade it again.`;
 }
 
@@ -242,7 +242,7 @@ function notesOnRepeats(folders: readonly string[]): string[] {
 }
 
 /** Only a lab's or an assignment's own policy can be compared. Teachers edit the shared one from week to week. */
-export function hasOtherPolicy(
+function hasOtherPolicy(
   { id, latePolicy: stored }: Results['labs'][number],
   { config, assignments }: ReadConfig,
   folder: string,

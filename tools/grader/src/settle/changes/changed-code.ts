@@ -2,7 +2,7 @@
 import { isInOtherLanguage, locateEntry, otherLanguage, type Engine } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { hashOfCode, hashOfFiles } from '../../read/download/plain-code.ts';
-import type { Submission } from '../../read/download/submissions.ts';
+import type { Submission } from '../../formats/submission.ts';
 import type { Times } from '../../formats/results.ts';
 
 /** Counts the submissions that were graded for a lab before, and those of them whose code is different now. */
