@@ -257,7 +257,7 @@ describe('replay (§2.1)', () => {
 
     const more = two();
     more.backup.packet(1);
-    expect(more.servers.violation?.message).toContain("isn't the primary's next input");
+    expect(more.servers.violation?.message).toContain("the primary's next input had another");
 
     const elsewhere = two();
     elsewhere.primary.packet(1);
