@@ -90,7 +90,7 @@ describe('replay --field', () => {
 
 test('a report whose wrong step changed the named value offers the command that lists it', async () => {
   const [, name = '', node = ''] = /History .* --field (\S+) --node (\S+)\n/.exec(report) ?? [];
-  expect(report).toContain(`${node}: ${name} `);
+  expect(report).toContain(`${node} changed ${name} `);
   expect((await replay(`${FILE} --field ${name} --node ${node}`)).out).toContain(`${node}  ${name} `);
 });
 
