@@ -80,6 +80,16 @@ test('a commit with an old date that arrives after the grading is held until eit
   expect(await grades()).toEqual([10, 10]);
 });
 
+test('so is such a commit of a student who had none, but not one that a new extension covers', async () => {
+  settings('commit: before-deadline, roster: { file: extensions.csv }');
+  writeFiles(term.cwd, { 'extensions.csv': 'id,extra days\n' });
+  for (const clone of [ann, bob]) clone.commit('2026-10-01T12:30Z', WORKS);
+  expect(await grades()).toEqual(['missing', 'missing']);
+  ann.commit('2026-10-01T11:00Z', { 'notes.txt': 'Written later.' });
+  writeFiles(term.cwd, { 'extensions.csv': 'id,extra days\nbob,1\n' });
+  expect([await grades(), await grades()]).toEqual(Array(2).fill(['late-push', 10]));
+});
+
 test('an export stops if the setting has changed since the grading', async () => {
   settings('commit: before-deadline');
   for (const clone of [ann, bob]) clone.commit('2026-09-30T12:00Z', WORKS);

@@ -170,6 +170,7 @@ export function moodleTeams(root: string): PlatformClass {
       folder.put(`submissions/${name}_assignsubmission_file/log.ts`, '');
       folder.put(`submissions/${name}_assignsubmission_onlinetext/onlinetext.html`, '');
     }
+    if (number === 9) return { id, status: 'graded', says: /without a group share this upload/ };
     return { id, status: 'graded', files: ['log.ts', 'toy.ts'], ...(number === 3 ? { daysLate: 2 } : {}) };
   });
   const roster = moodleWorksheet(folder, (student) =>

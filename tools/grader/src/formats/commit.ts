@@ -11,7 +11,10 @@ export const commitRuleSchema = z.union([
 export const commitSchema = z.strictObject({
   id: z.string().describe('The commit that was graded.'),
   chosenBy: z.string().describe("The tag's full name, or the student's deadline."),
-  first: z.string().exactOptional().describe('The commit that this first chose after the deadline.'),
+  first: z
+    .string()
+    .exactOptional()
+    .describe('The commit that this first chose after the deadline, or `none`.'),
 });
 
 /** The commit of a clone that a row is about. */

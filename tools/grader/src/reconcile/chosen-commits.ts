@@ -3,11 +3,12 @@ import { writeWhole } from '@lockstep/files';
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { Grading } from '../read/grading.ts';
 import { claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import type { GradedCommit } from '../formats/commit.ts';
-import type { Results } from '../formats/results.ts';
+import type { Results, SubmissionResult } from '../formats/results.ts';
 import type { Submission } from '../formats/submission.ts';
 import { Repository, type Commit } from '../platforms/git/repository.ts';
 import { deadlineOf } from '../time/late.ts';
@@ -22,6 +23,9 @@ export interface AtCommits {
 
 /** How many digits of a commit's id a message has. */
 const SHORT_ID = 10;
+
+/** Stands for the commit of a clone that had none to grade. */
+const NONE = 'none';
 
 let archives: string | undefined;
 
@@ -51,7 +55,11 @@ export function withChosenCommits(
       return [];
     }
     const chosenBy = rule === 'before-deadline' ? new Date(endMs).toISOString() : `refs/tags/${rule.tag}`;
-    const before = commitIn(earlier, submission, identity);
+    const row = rowIn(earlier, submission, identity);
+    // An extension may have been granted since, so only a commit before the class's deadline should have been there.
+    const wasOwed = rule !== 'before-deadline' || commit.atMs <= endOf(undefined, grading);
+    const hadNone = wasOwed && isDeepStrictEqual(earlier?.commit, rule) && wasOverdue(row);
+    const before = hadNone ? { id: NONE, chosenBy, first: NONE } : row?.commit;
     return atCommit(submission, repository, commit, recordOf(commit, chosenBy, endMs, before));
   });
   if (without.length === 0) return { submissions: chosen, notes: [] };
@@ -70,14 +78,19 @@ function endOf(identity: Identity | undefined, { plans, late }: Grading): number
   return ends.length === 0 ? Infinity : Math.max(...ends);
 }
 
-function commitIn(
+/** True if a grading after the student's deadline found no work. */
+function wasOverdue(row: SubmissionResult | undefined): boolean {
+  return row?.isAbsent === true && row.holds?.some(({ reason }) => reason === 'not-due') !== true;
+}
+
+function rowIn(
   earlier: Results | undefined,
   { name }: Submission,
   identity: Identity | undefined,
-): GradedCommit | undefined {
+): SubmissionResult | undefined {
   const ids = new Set(identity?.students.map(({ id }) => id));
   const rows = earlier?.submissions ?? [];
-  return rows.find((row) => row.name === name || row.students?.some(({ id }) => ids.has(id)))?.commit;
+  return rows.find((row) => row.name === name || row.students?.some(({ id }) => ids.has(id)));
 }
 
 /** After the deadline, the same rule must keep choosing the same commit. So the record keeps the first one. */
@@ -113,7 +126,10 @@ function atCommit(
 function doubtOnCommit({ id, first = id }: GradedCommit): Hold[] {
   if (id === first) return [];
   const [now, before] = [id.slice(0, SHORT_ID), first.slice(0, SHORT_ID)];
-  const text = `Commit ${now} has taken the place of ${before}, which was graded after the deadline.`;
+  const text =
+    first === NONE
+      ? `Commit ${now} wasn't there when the class was graded after the deadline.`
+      : `Commit ${now} has taken the place of ${before}, which was graded after the deadline.`;
   const advice =
     "If the new commit counts, accept the points. Otherwise, set the clone's branch or tag back.";
   const claims = [claim('upload', 'earlier', first), claim('upload', 'git', id)];

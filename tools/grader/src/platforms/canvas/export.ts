@@ -69,6 +69,7 @@ function fillCanvasGradebook(input: ExportInput): Exported {
     others,
     possible: most,
     canDeduct: true,
+    showsDeduction: true,
   });
   return { ...filled, content: stringify(linesOf([...students, column], [...above, ...rows])) };
 }

@@ -28,6 +28,8 @@ export interface Target extends Column {
   readonly isCapped?: boolean;
   /** True if the platform can apply its own late penalty to imported points. */
   readonly canDeduct?: boolean;
+  /** True if its download has the points after that penalty. */
+  readonly showsDeduction?: boolean;
   /** True for a row that the platform would skip. */
   readonly isLocked?: (row: TableRow) => boolean;
 }
@@ -105,9 +107,9 @@ export function verdictOn(
   const verdict = history.verdict(entry.id, grade);
   // No gradebook shows whether a policy or a person gave this 0.
   if (verdict === 'foreign' && pointsIn(row[target.header] ?? '') === 0 && isLate(result)) return 'late-zero';
-  // Canvas's download has the points after its own deduction.
   const platformDeducts = results.labs.some(({ latePolicy }) => deductorInText(latePolicy) === 'platform');
-  if (verdict !== 'changed' || !platformDeducts || !history.isLowered(entry.id)) return verdict;
+  const mayBePenalty = platformDeducts && target.showsDeduction === true && history.isLowered(entry.id);
+  if (verdict !== 'changed' || !mayBePenalty) return verdict;
   return history.lastWritten(entry.id) === grade.points ? 'same' : 'lowered';
 }
 

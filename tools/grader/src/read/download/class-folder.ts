@@ -125,6 +125,7 @@ export class ClassFolder {
     const holds = [
       ...ofFiles,
       ...doubtOnGarbledWork(pile.folders),
+      ...doubtOnLeftovers(first),
       ...(known === undefined ? doubtOnUnlisted(first) : []),
     ];
     const previous = pile.attempt?.before && this.#submissionOf(pile.attempt.before);
@@ -327,4 +328,13 @@ function doubtOnUnlisted(name: ExportName | undefined): Hold[] {
   if (metadata === undefined) return [];
   const text = `${metadata.file} is unreadable or doesn't list this submission.`;
   return [hold('unclear-owner', text, 'Export the submissions again.')];
+}
+
+/** A platform that numbers its groups may put all other students into one without a number, who share any upload. */
+function doubtOnLeftovers(known: ExportName | undefined): Hold[] {
+  if (known === undefined || !downloadOf(known.platform).numbersGroups || known.id !== known.person)
+    return [];
+  const advice =
+    'If all of them did this work, accept the points. Otherwise, give them groups on the platform, and download again.';
+  return [hold('unclear-owner', 'All students without a group share this upload.', advice)];
 }

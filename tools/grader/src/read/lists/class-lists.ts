@@ -70,7 +70,7 @@ export function readClassLists(
     if (isClass) notes.push(...noteOnAdded(file, unknown, onlyIn === 'supplement'));
     else for (const line of unknown) doubts.push(...doubtOnMember(line, roster));
     // Canvas's group set repeats each student's sections, but teachers download it only once.
-    const own = lines.map(
+    const own = (isClass ? lines : lines.map((line) => forGroups(line, roster))).map(
       ({ sections, ...line }) => ({ ...line, ...(isClass && sections && { sections }), onlyIn }) as const,
     );
     roster = withList(roster, own, isClass);
@@ -85,6 +85,14 @@ export function readClassLists(
     strangers: roster.filter((one) => one.onlyIn === 'supplement' && isException(one)).map(({ id }) => id),
     unknownMembers,
   };
+}
+
+/** A list of groups may be an old class list. If a student's group is still the same, today's list has its time. */
+function forGroups(line: RosterEntry, roster: Roster): RosterEntry {
+  const today = sameStudent(roster, line);
+  if (today?.handedIn === undefined || today.group !== line.group) return line;
+  const { id, keys, rows, group } = line;
+  return { id, keys, rows, ...(group !== undefined && { group }) };
 }
 
 /** True if a line gives a time, an extension or a group. */
