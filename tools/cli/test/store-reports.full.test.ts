@@ -6,7 +6,7 @@ import { lockstep, makeFolder } from './run-cli.ts';
 const LABS = join(import.meta.dirname, '../../../labs');
 
 test.each([
-  ['kv', 'oldest-clerk-forgotten', /since then: 3\. Since its first write: 4\./],
+  ['kv', 'oldest-clerk-forgotten', /After it, 3 other clerks wrote, and 4 did after/],
   [
     'shardkv',
     'sessions-left-behind',
