@@ -436,7 +436,8 @@ export class Cluster extends ServerCluster<Driver> {
 
   /** Returns how far each running server has got, if it's connected or one of `others`. */
   progress(others: readonly NodeId[] = []): ServerProgress[] {
-    return [...new Set([...this.connected, ...others])].flatMap((node) => {
+    const nodes = new Set([...this.connected, ...others]);
+    return [...nodes].flatMap((node) => {
       const driver = this.world.driver(node);
       if (driver === undefined) return [];
       const { status, accepted, appliedAtMs, service } = driver;

@@ -53,11 +53,13 @@ function mainStep(run: FailedRun<unknown>, { opening, step, evidence }: Story): 
   const { violation, servers, endMs, facts } = run;
   const inOpening = textsIn(opening ?? violation.phrase ?? []);
   // A client mostly passes on what a server did.
-  const isPassedOn = !servers.includes(step?.node ?? '') && inOpening.some((text) => servers.includes(text));
-  if (step?.node && !isPassedOn) return { node: step.node, atMs: step.atMs };
+  const namesServer = inOpening.some((text) => servers.includes(text));
+  if (step?.node && (servers.includes(step.node) || !namesServer))
+    return { node: step.node, atMs: step.atMs };
   const steps = evidence.flatMap(stepsOf);
   const nodes = new Set(facts.map(({ node }) => node).filter((node) => node !== ''));
-  const mentioned = [...inOpening, violation.node ?? '', ...steps.map(({ node }) => node)];
+  const inEvidence = steps.map(({ node }) => node);
+  const mentioned = [...inOpening, violation.node ?? '', ...inEvidence];
   const named = mentioned.filter((text) => nodes.has(text));
   const node =
     named.find((one) => servers.includes(one)) ??
@@ -65,12 +67,8 @@ function mainStep(run: FailedRun<unknown>, { opening, step, evidence }: Story): 
     facts.findLast((fact) => servers.includes(fact.node))?.node;
   if (node === undefined) return undefined;
   const isFailingStep = opening === undefined && node === violation.node && violation.kind === 'safety';
-  return (
-    (isFailingStep ? undefined : steps.find((one) => one.node === node)) ?? {
-      node,
-      atMs: step?.atMs ?? endMs,
-    }
-  );
+  const ownStep = isFailingStep ? undefined : steps.find((one) => one.node === node);
+  return ownStep ?? { node, atMs: step?.atMs ?? endMs };
 }
 
 /** A row about a call also stands for the server's part in it. */

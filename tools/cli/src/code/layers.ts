@@ -21,7 +21,7 @@ export interface LayerOptions {
   readonly debug?: boolean;
 }
 
-/** Bundles a lab's lower layers. Without `--with`, they are those that the work folder names, or else the grader's. */
+/** Bundles a lab's lower layers. Without `--with`, it uses the work folder's settings, or else the grader's. */
 export async function loadLayers(
   labs: readonly LabInfo[],
   lab: LabInfo,
@@ -58,8 +58,10 @@ function choiceFor(labs: readonly LabInfo[], lab: LabInfo, id: string, options: 
 
 /** Returns the layer that a work folder names for vitest and Nx. Otherwise `test` could pass where those fail. */
 function namedIn(impl: string | undefined, lab: LabInfo, id: string): string | undefined {
-  const settings = impl === undefined ? undefined : readWorkSettings(resolve(impl));
-  const choice = settings?.lab === lab.id ? settings.layers?.find((layer) => layer.id === id)?.choice : '';
+  if (impl === undefined) return undefined;
+  const settings = readWorkSettings(resolve(impl));
+  if (settings.lab !== lab.id) return undefined;
+  const choice = settings.layers?.find((layer) => layer.id === id)?.choice;
   if (!choice) return undefined;
   return isAbsolute(choice) ? shortPath(choice) : choice;
 }

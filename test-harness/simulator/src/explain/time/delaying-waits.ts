@@ -182,7 +182,7 @@ function hasSentDuring(run: FailedRun<unknown>, timer: Wait): boolean {
   return lastCall !== undefined && lastCall.atMs > (timer.atMs + endMs) / 2;
 }
 
-/** True if a timer was over in the first half of the period, or only ever fired in vain and held nobody up. */
+/** True if a timer was over in the first half of the period, or only ever fired in vain and delayed no caller. */
 export function isHarmlessTimer(run: FailedRun<unknown>, period: Period, waits: Share['waits']): boolean {
   if (waits[0].kind !== 'timer') return false;
   const isIdle = alwaysFiredInVain(run, waits);

@@ -1,6 +1,6 @@
 /*
  * Orders the waits of a stall by how likely they are to be its cause. In a deadlock, the goroutines that wait for the
- * lock come first, with the one that may hold it. A loop that waits for work is left out: correct code has it too.
+ * lock come first, with its likely holder. A loop that waits for work is left out: correct code has it too.
  */
 import type { FailedRun } from '../../suite/explainer.ts';
 import { firstOfEach } from '../../trace/groups.ts';
@@ -50,7 +50,9 @@ export function mostTelling(
   const locks = longestLockWaits(run, shares);
   const ranked = shares.flatMap((share) => {
     const rank = rankOf(run, share, locks);
-    return rank === undefined || (isExplained && INNOCENT_RANKS.includes(rank)) ? [] : [{ ...share, rank }];
+    if (rank === undefined) return [];
+    const isDistraction = isExplained && INNOCENT_RANKS.includes(rank);
+    return isDistraction ? [] : [{ ...share, rank }];
   });
 
   const sorted = ranked.sort(likeliestFirst);
