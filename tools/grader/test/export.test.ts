@@ -56,8 +56,8 @@ beforeAll(async () => {
 /** Each student's points, keyed by platform id. Group members get their group's points. */
 function pointsOf({ results }: GradedClass, scale: number): Record<string, number> {
   return Object.fromEntries(
-    results.submissions.flatMap(({ students = [], status, points }) =>
-      status === 'graded' ? students.map(({ id }) => [id, points * scale]) : [],
+    results.submissions.flatMap(({ students = [], status, points, holds = [] }) =>
+      status === 'graded' && holds.length === 0 ? students.map(({ id }) => [id, points * scale]) : [],
     ),
   );
 }
@@ -152,7 +152,8 @@ describe('an exported gradebook', () => {
 
   test.each([
     ['alone', () => moodle, 39],
-    ['in teams', () => teams, 40],
+    // The four students without a team are held.
+    ['in teams', () => teams, 36],
   ])('for Moodle is the filled-in worksheet, for students who work %s', (_, made, count) => {
     const { results, roster } = made();
     const rows = rowsOf(write('moodle', { results, roster: roster.file }));
