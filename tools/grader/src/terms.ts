@@ -6,7 +6,7 @@ export { lostExceptions } from './settle/changes/lost-exceptions.ts';
 export { isOtherWork } from './grade/regrade.ts';
 export { readRecords } from './read/download/replacements.ts';
 export { keysOfRow } from './formats/row-names.ts';
-export { listDigests, overriddenWithoutRow } from './reconcile/list-digests.ts';
+export { hasOnlyNewAcceptances, listDigests, overriddenWithoutRow } from './reconcile/list-digests.ts';
 export { chooseCatalogue, gradedCatalogue, type Choice, type Purpose } from './settings/choose-catalogue.ts';
 export { filesIn } from './settings/files-in.ts';
 export { foldersOf } from './read/lists/term-days.ts';

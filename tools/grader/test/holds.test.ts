@@ -37,13 +37,7 @@ interface Trouble {
 }
 
 /** Only Go, old results, a whole term or `manual` show these, so they have tests of their own. */
-type Elsewhere =
-  | 'manual-points'
-  | 'same-uploads'
-  | 'no-tests'
-  | 'unused-override'
-  | 'needs-review'
-  | 'term-days';
+type Elsewhere = 'manual-points' | 'no-tests' | 'unused-override' | 'needs-review' | 'term-days';
 
 let downloadAgain: () => void;
 

@@ -194,7 +194,8 @@ describe('with work', () => {
       lists: { overrides: '', roster: '' },
     }));
     give('bo,style,3');
-    const lost = lostExceptions(rows, await makeToyGrading([TOY], config, toy.folder), Date.now());
+    const now = await makeToyGrading([TOY], config, toy.folder);
+    const lost = lostExceptions(rows, now, now.nowMs);
     expect(lost.map((line) => line.split(': ')[1])).toEqual(['9 → none', '4 → 3']);
   });
 

@@ -4,9 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readClassLists } from '../src/read/lists/class-lists.ts';
-import { doubtsOnDeadlines } from '../src/read/lists/deadlines.ts';
 import type { Roster } from '../src/read/lists/roster.ts';
-import { latePolicy } from '../src/time/late.ts';
 
 const NAMES = ['Ada Ontime', '伟 王', "Siobhán O'Néill"];
 
@@ -30,18 +28,6 @@ function rosterOf(today: string, groups?: string): Roster {
   const roster = { file: 'today.csv', ...(groups && { groups: 'groups.csv' }) };
   return readClassLists({ version: 'lockstep-grading/1', roster }, folder).roster;
 }
-
-test.each([
-  ['Berlin', 'Friday, 11 December 2026, 5:59 AM', 1],
-  ['Los Angeles', 'Thursday, 10 December 2026, 8:59 PM', 1],
-  ['New York', 'Thursday, 10 December 2026, 11:59 PM', 0],
-  ['New York, with a day more for all', 'Friday, 11 December 2026, 11:59 PM', 0],
-])('a worksheet from %s stops a course in New York only if its zone differs', (_, due, stops) => {
-  const row = [due, 'Thursday, 10 December 2026, 3:00 PM'] as const;
-  const roster = rosterOf(worksheet('Due date', [row, row, row]));
-  const policy = latePolicy({ due: '2026-12-10 23:59:59', zone: 'America/New_York' });
-  expect(doubtsOnDeadlines(roster, [policy ?? []].flat())).toHaveLength(stops);
-});
 
 test('a former worksheet as the list of groups keeps its time only for a student who has moved', () => {
   const [early, late] = ['Wednesday, 30 December 2026, 10:00 AM', 'Friday, 1 January 2027, 10:00 AM'];

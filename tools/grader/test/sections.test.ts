@@ -141,7 +141,7 @@ test.each([
   change();
   const now = await plan();
   expect(listDigests(rowOf(graded, 'ann'), now)).toEqual(listDigests(rowOf(graded, 'ann'), before));
-  expect(lostExceptions(rows, now, Date.now())).toEqual([
+  expect(lostExceptions(rows, now, now.nowMs)).toEqual([
     expect.stringMatching(/Bo Berg.*on time → \d days? late/),
   ]);
 });

@@ -45,7 +45,7 @@ describe('when the clocks change', () => {
     [{ due: `2026-10-31 20:00 ${zone}` }, '2026-11-01 20:30', '', 2],
     [{ due: '2026-10-31T20:00:00', zone }, '2026-11-02 19:30', '2', 0],
     [{ due: '2026-10-31T20:00:00', zone }, '2026-11-03T03:30:00Z', '2026-11-02', 0],
-    // No zone changes its clocks in July, and UTC is nobody's local time.
+    // No zone changes its clocks in July, and UTC isn't a local time.
     [{ due: '2026-07-10T20:00:00-07:00' }, '2026-07-11 19:30:00 -0800', '', 2],
     [{ due: '2026-10-24T20:00:00+01:00' }, '2026-10-25 19:30:00 UTC', '', 2],
   ])('%j, handed in at %s with the extension "%s", is %i days late', async (late, time, extension, days) => {

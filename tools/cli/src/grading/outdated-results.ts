@@ -18,6 +18,7 @@ import {
   compareTerms,
   deductorInText,
   describeGrading,
+  hasOnlyNewAcceptances,
   listDigests,
   lostExceptions,
   overriddenWithoutRow,
@@ -202,13 +203,17 @@ function seedsIn(tests: Header['labs'][number]['tests']): Record<string, number>
 
 function linesOnLists(results: Results, now: Grading): string[] {
   const submissions = upgradeDigests(results, now);
-  const changedIn = (list: 'overrides' | 'roster'): string[] =>
-    submissions.filter((row) => row.lists && row.lists[list] !== listDigests(row, now)[list]).map(fullName);
-  const [overrides, roster] = [changedIn('overrides'), changedIn('roster')];
+  const changedIn = (list: 'overrides' | 'roster'): Results['submissions'] =>
+    submissions.filter((row) => row.lists && row.lists[list] !== listDigests(row, now)[list]);
+  const { accepted = [], other = [] } = Object.groupBy(changedIn('overrides'), (row) =>
+    hasOnlyNewAcceptances(row, now) ? 'accepted' : 'other',
+  );
+  const [overrides, roster] = [other.map(fullName), changedIn('roster').map(fullName)];
   // An autograder has all overrides, but only one student.
   const unknown = submissions.length > 1 ? overriddenWithoutRow(submissions, now) : [];
   return [
     ...(overrides.length > 0 ? [`  the overrides of ${overrides.join(', ')}`] : []),
+    ...(accepted.length > 0 ? [`  what "accept" says about ${accepted.map(fullName).join(', ')}`] : []),
     ...(unknown.length > 0 ? [`  overrides of students without a result: ${unknown.join(', ')}`] : []),
     ...(roster.length > 0 ? [`  the submission times, extensions or groups of ${roster.join(', ')}`] : []),
   ];

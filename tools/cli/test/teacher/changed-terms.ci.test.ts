@@ -55,6 +55,7 @@ const SETTINGS: Record<keyof Terms, readonly [path: string, ...values: unknown[]
   goEdition: ['goEdition', undefined, 2024, 2025],
   lostRuns: ['limits.lostRuns', undefined, 2],
   due: ['assignments.jobs.due', '2026-10-15 12:00', '2026-10-15 12:00:01', '2026-10-15 12:00 Europe/Berlin'],
+  commit: ['assignments.jobs.commit', undefined, 'before-deadline', { tag: 'jobs' }],
   graceMinutes: ['late.graceMinutes', undefined, 5, 10],
   freeDays: ['late.freeDays', undefined, 1, 2],
   penaltyPerDay: ['late.penaltyPerDay', undefined, 0, 25],

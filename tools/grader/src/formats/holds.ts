@@ -23,10 +23,6 @@ export const HOLD_REASONS = {
     title: "The class list doesn't fit the submissions",
     advice: 'Correct the class list.',
   },
-  'same-uploads': {
-    title: "The submissions may be another assignment's",
-    advice: "Download this assignment's submissions.",
-  },
   'unclear-owner': {
     title: "It's unclear whose work this is",
     advice: "Correct the class list or the submission's name.",
@@ -43,7 +39,7 @@ export const HOLD_REASONS = {
     mayOverride: true,
   },
   'broken-upload': {
-    title: "A newer upload doesn't build",
+    title: 'A newer upload earns nothing',
     advice:
       "If the earlier upload counts, put it back into the class's folder, or override the total. " +
       'Otherwise, accept the points.',

@@ -251,6 +251,19 @@ const score = z.strictObject({
       "The submission times that a later list corrected, as the lists have them. An export doesn't take these " +
         'for newer work.',
     ),
+  listedUpload: z
+    .strictObject({
+      at: z.string().describe('The listed time.'),
+      extendedTo: z.string().exactOptional().describe('The end of the extension that was listed with it.'),
+      files: z.array(z.string()).describe("Digests of the contents of the upload's files."),
+      download: z.string().exactOptional().describe('A digest of the zip that had them.'),
+      newer: z
+        .string()
+        .exactOptional()
+        .describe('A digest of the files that have arrived without a new time.'),
+    })
+    .exactOptional()
+    .describe("The upload that a list's time is for, if the platform gives uploads no ids."),
   exportName: z
     .string()
     .exactOptional()

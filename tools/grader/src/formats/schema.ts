@@ -52,7 +52,7 @@ const REPLACED_REASONS = ['maybe-handed-in', 'partial-download'] as const;
 
 const accept = z
   .partialRecord(
-    z.enum([...acceptableSchema.options, ...REPLACED_REASONS]),
+    z.enum([...acceptableSchema.options, 'same-uploads', ...REPLACED_REASONS]),
     z.union([z.literal('all'), z.array(z.union([z.string(), z.int()]))]),
   )
   // `all` would give 0 to a student who joins later, or whose work a later download lacks.

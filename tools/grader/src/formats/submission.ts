@@ -34,6 +34,8 @@ export interface Submission {
   readonly handedInAt?: string;
   /** When it was handed in, if the export has a time without a zone. */
   readonly handedIn?: string;
+  /** The contents as downloaded, if the platform's names don't tell one upload from the next. */
+  readonly upload?: { readonly files: string[]; readonly download?: string };
   /** The submission as it was before its last attempt, if the platform exports each attempt. */
   readonly previous?: Submission;
   /** The end of an extension that the platform granted, in ISO 8601. */

@@ -51,6 +51,7 @@ const termsSchema = z.object({
   goEdition: z.string().nullable(),
   lostRuns: setting,
   due: z.string().nullable().describe('The local time and its zone, as students see them.'),
+  commit: z.string().nullable().describe('`before-deadline`, or `{ tag: NAME }`.'),
   graceMinutes: setting,
   freeDays: setting,
   penaltyPerDay: setting,

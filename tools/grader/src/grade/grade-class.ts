@@ -36,7 +36,7 @@ export async function gradeClass(
   const { identities, absent } = options.select?.(everybody) ?? everybody;
   const { kept = [] } = options;
   const isClass = identities.size + absent.length > 1 || kept.length > 1;
-  const nowMs = started.getTime();
+  const { nowMs } = grading;
   const settler = new ClassSettler(everybody, grading, options, { nowMs, isClass });
   const editionOf = classEditions({ engine, submissions, kept, setting: grading.goEdition });
   const queue = new PQueue({ concurrency: options.jobs });

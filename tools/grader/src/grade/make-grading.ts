@@ -107,6 +107,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   const late = atSetting(locate, ['late'], () => latePolicy(config.late));
   return withTermDays(input, {
     assignment: assignment?.name,
+    nowMs: Date.now(),
     plans,
     terms: Object.fromEntries(plans.map((plan) => [plan.lab.id, termsOfPlan(plan, config, goEdition)])),
     credit,

@@ -41,6 +41,8 @@ export interface PlatformDownload {
   readonly unknownExtensions?: Hold;
   /** A folder with such a name holds one student's work. */
   readonly hasStudentFolders?: true;
+  /** A new upload has the name of the one before it, so only its files tell them apart. */
+  readonly reusesNames?: true;
   /** A class's folder may have such a name by chance. */
   readonly hasAmbiguousNames?: true;
   /** Work without a mark was therefore on time. */

@@ -12,7 +12,8 @@ import type { TermDays } from './lists/term-days.ts';
 
 /** The teacher's decision that a doubt doesn't hold a grade. */
 export interface Acceptance {
-  readonly reason: HoldReason;
+  /** `same-uploads` answers a stop, and no hold. */
+  readonly reason: HoldReason | 'same-uploads';
   /** Absent if it applies to all students. */
   readonly student?: string;
 }
@@ -21,6 +22,8 @@ export interface Acceptance {
 export interface Grading {
   /** The assignment's name, if the settings are a term's. */
   readonly assignment?: string | undefined;
+  /** When the grading began, in ms since 1970. Every doubt is judged at this time. */
+  readonly nowMs: number;
   readonly plans: readonly LabPlan[];
   /** The terms of each plan, by lab. */
   readonly terms: Readonly<Record<string, Terms>>;
@@ -62,7 +65,7 @@ export function acceptancesIn(config: GradingConfig, labs: readonly { readonly i
     Object.entries(own?.accept ?? {}),
   );
   return entries.flatMap(([key, students]): Acceptance[] => {
-    const reason = key as HoldReason;
+    const reason = key as Acceptance['reason'];
     return students === 'all' ? [{ reason }] : students.map((one) => ({ reason, student: String(one) }));
   });
 }

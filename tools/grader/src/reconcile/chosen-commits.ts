@@ -60,7 +60,12 @@ export function withChosenCommits(
     const wasOwed = rule !== 'before-deadline' || commit.atMs <= endOf(undefined, grading);
     const hadNone = wasOwed && isDeepStrictEqual(earlier?.commit, rule) && wasOverdue(row);
     const before = hadNone ? { id: NONE, chosenBy, first: NONE } : row?.commit;
-    return atCommit(submission, repository, commit, recordOf(commit, chosenBy, endMs, before));
+    return atCommit(
+      submission,
+      repository,
+      commit,
+      recordOf(commit, chosenBy, endMs < grading.nowMs, before),
+    );
   });
   if (without.length === 0) return { submissions: chosen, notes: [] };
   const names = without.join(', ');
@@ -97,11 +102,11 @@ function rowIn(
 function recordOf(
   { id }: Commit,
   chosenBy: string,
-  endMs: number,
+  isPastDeadline: boolean,
   before: GradedCommit | undefined,
 ): GradedCommit {
   const first = before?.chosenBy === chosenBy ? before.first : undefined;
-  return { id, chosenBy, ...(endMs < Date.now() && { first: first ?? id }) };
+  return { id, chosenBy, ...(isPastDeadline && { first: first ?? id }) };
 }
 
 function atCommit(

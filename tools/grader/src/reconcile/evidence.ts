@@ -14,8 +14,8 @@ const FIND_WORK =
   "Check that the class list is this assignment's. Put the work into the class's folder, with the student's id in " +
   'its name. If there is none, override the total with 0.';
 const FIND_ATTEMPT =
-  "Wait for the new upload. To grade the earlier attempt, put its files into the class's folder, with the " +
-  "student's id in its name. To keep its points, override the total.";
+  "Wait for the new upload. To grade the earlier attempt, copy it from the earlier download into the class's folder. " +
+  'To give other points, override the total.';
 
 /** Returns what the class list claims about the work of a student who has none in the folder, if anything. */
 export function evidenceInList(entry: Partial<RosterEntry>): Hold | undefined {
@@ -91,7 +91,7 @@ export function evidenceInColumn(
 export function doubtOnDraft(entries: readonly RosterEntry[]): Hold[] {
   const unfinished = entries
     .flatMap(({ presence }) => presence ?? [])
-    .find(({ state }) => state !== 'submitted' && state !== 'excused');
+    .find(({ state }) => state === 'draft' || state === 'absent');
   return unfinished === undefined ? [] : [describeDraft(unfinished)];
 }
 

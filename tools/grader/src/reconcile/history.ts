@@ -4,6 +4,8 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { MatchedClass } from './match.ts';
 import { readRecords } from '../read/download/replacements.ts';
+import type { RosterEntry } from '../formats/roster-entry.ts';
+import { listOf } from '../platforms/platforms.ts';
 import type { Person } from '../formats/submission.ts';
 import { dueInText } from '../time/late.ts';
 import type { Results } from '../formats/results.ts';
@@ -87,8 +89,24 @@ function areAlike(one: Person, other: Person): boolean | undefined {
   return plainKey(one.id) === plainKey(other.id) ? true : undefined;
 }
 
-/** Checks for a student who used late days and is gone, while a new student has the same name. */
-export function doubtsOnLostDays({ termDays }: Grading, matched: MatchedClass, out: string): string[] {
+/** True if a student has only an id that the platform gives anew for each assignment. */
+function hasNoLastingId({ id, email, listedId }: RosterEntry): boolean {
+  if (email !== undefined || listedId === undefined) return false;
+  return listOf(listedId.platform).participantIn?.(id) === listedId.id;
+}
+
+/** Checks for students whose late days can't be found, because their ids have changed. */
+export function doubtsOnLostDays(
+  { termDays, roster }: Grading,
+  matched: MatchedClass,
+  out: string,
+): string[] {
+  if (termDays?.used.some((students) => students.length > 0) && roster.some(hasNoLastingId))
+    return [
+      "The worksheet has no emails, and its ids differ in each assignment, so the term's late days can't be " +
+        'counted. Have Moodle show emails, or name a list with ids and names first under "roster". Then grade the ' +
+        'earlier assignments again.',
+    ];
   const doubts: string[] = [];
   const people = peopleIn(matched);
   const missingFrom = (all: readonly Person[]) => (one: Person) => !all.some((own) => isSamePerson(one, own));
@@ -159,7 +177,7 @@ function peopleIn({ identities, absent }: MatchedClass): Person[] {
   ];
 }
 
-/** Checks for extra late days that fit nobody. Without a roster, the student may only have handed in nothing. */
+/** Checks for extra late days that fit no student. Without a roster, the student may only have handed in nothing. */
 export function doubtOnExtraDays(
   { termDays, roster, leavers = [] }: Grading,
   matched: MatchedClass,

@@ -55,6 +55,13 @@ export function listDigests(row: SubmissionResult, lists: Lists, keys?: string[]
   return { overrides: digestOf([...overrides, ...accept]), roster: digestOf([...lines, ...extra]) };
 }
 
+/** One digest covers overrides and `accept`. True if it still fits without the answers to the row's open holds. */
+export function hasOnlyNewAcceptances(row: SubmissionResult, lists: Lists): boolean {
+  const open = [row, ...(row.members ?? [])].flatMap(({ holds = [] }) => holds);
+  const accept = (lists.accept ?? []).filter((line) => open.every(({ reason }) => reason !== line.reason));
+  return listDigests(row, { ...lists, accept }).overrides === row.lists?.overrides;
+}
+
 /** Lists the overrides' students who have no row. */
 export function overriddenWithoutRow(rows: readonly SubmissionResult[], { overrides }: Lists): string[] {
   const known = new Set(rows.flatMap(keysOfRow));

@@ -57,7 +57,7 @@ export function matchClass(submissions: readonly Submission[], roster: Roster): 
 
 /**
  * The results show a submission's name next to its students, so a teacher may type that name into a list of times.
- * Such a line is about those students, and adds nobody to the class.
+ * Such a line is about those students, and adds no student to the class.
  */
 function withLinesOfSubmissions(submissions: readonly Submission[], roster: Roster): Roster {
   const lines = new Map(

@@ -25,7 +25,7 @@ export function doubtOnOtherAssignment(
   const fits = (other: Assignment): boolean => {
     if (titles.includes(squeeze(assignment.name))) return false;
     if (titles.includes(squeeze(other.name))) return true;
-    const nearer = times.filter((timeMs) => isTimeOf(other, assignment, timeMs));
+    const nearer = times.filter((timeMs) => isTimeOf(other, assignment, timeMs, grading.nowMs));
     return nearer.length >= LEAST_UPLOADS && nearer.length * 2 > uploads.length;
   };
   const other = assignments.find(fits);
@@ -38,7 +38,7 @@ export function doubtOnOtherAssignment(
 }
 
 /** Students hand in shortly before a deadline. Before ours has passed, the few who have are early anyway. */
-function isTimeOf(other: Assignment, own: Assignment, timeMs: number): boolean {
-  if (other.dueMs < own.dueMs) return timeMs <= other.dueMs && own.dueMs < Date.now();
+function isTimeOf(other: Assignment, own: Assignment, timeMs: number, nowMs: number): boolean {
+  if (other.dueMs < own.dueMs) return timeMs <= other.dueMs && own.dueMs < nowMs;
   return Math.abs(other.dueMs - timeMs) < Math.abs(own.dueMs - timeMs) && timeMs <= other.dueMs;
 }

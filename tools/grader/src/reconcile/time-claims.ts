@@ -2,11 +2,12 @@
 import { claim } from '../formats/claims.ts';
 import type { PlatformClaim } from '../platforms/platform.ts';
 import { downloadOf, listOf, PLATFORMS } from '../platforms/platforms.ts';
+import { parseMoment } from '../time/moments.ts';
 import { until, type TimeClaim, type Timing } from '../time/timing.ts';
 
 /** A claim about the time, and who makes it. */
 export type SourcedTime =
-  | (TimeClaim & { readonly kind: 'late mark' | 'no mark' | 'new upload' })
+  | (TimeClaim & { readonly kind: 'late mark' | 'no mark' | 'new upload' | 'new files' })
   | (PlatformClaim & { readonly kind: 'platform' });
 
 const MINUTE_MS = 60_000;
@@ -52,9 +53,14 @@ function ofLists(timing: Timing): PlatformClaim[] {
   return [{ claim: claim('deadline', 'download', ''), ranges, describe: () => unknownExtensions }];
 }
 
-/** The teacher's time counts only for the upload that it was typed for. A newer one arrived at some time since. */
+/** A list's time counts only for the upload that the list saw. A newer one arrived at some time since. */
 function ofNewUpload(timing: Timing): SourcedTime[] {
   const { earlier, exportName, isMarkedLate, handedInAt, entries, timeMs, nowMs } = timing;
+  const sinceThen = [{ fromMs: nowMs, toMs: nowMs }];
+  const { newer } = timing.listedUpload ?? {};
+  if (newer !== undefined && timeMs !== undefined)
+    return [{ kind: 'new files', claim: claim('upload', 'download', newer), ranges: sinceThen }];
+
   if (earlier === undefined || Date.parse(earlier.handedInAt ?? '') !== timeMs) return [];
   const replacedTimes = entries.flatMap((entry) => entry.replacedTimes ?? []);
   const isListed = entries.some(({ handedIn }) => handedIn !== undefined);
@@ -70,9 +76,12 @@ function ofNewUpload(timing: Timing): SourcedTime[] {
       reason === 'marked-late' && (claims?.some(({ about }) => about === 'upload') ?? true),
   );
   // On Moodle and in Git, a new upload keeps its name, and only the platform's time moves.
-  const hasMoved = replacedTimes.some((time) => earlier.replacedTimes?.includes(time) === false);
+  const { last, shiftMs = 0 } = timing;
+  const msOf = (time: string): number => parseMoment(time, last.zone, last.dueMs) ?? 0;
+  const known = earlier.replacedTimes?.flatMap((time) => [msOf(time), msOf(time) + shiftMs]);
+  const hasMoved = replacedTimes.some((time) => known?.includes(msOf(time)) === false);
   const isRenamed = earlier.exportName !== undefined && earlier.exportName !== exportName;
   if ((wasHeld !== true && !hasMoved && !isRenamed) || nowMs < timeMs + MINUTE_MS) return [];
   const upload = claim('upload', 'download', [exportName, ...replacedTimes].join());
-  return [{ kind: 'new upload', claim: upload, ranges: [{ fromMs: nowMs, toMs: nowMs }] }];
+  return [{ kind: 'new upload', claim: upload, ranges: sinceThen }];
 }

@@ -1,7 +1,8 @@
 /* Finds and words the doubts about a submission's time. A doubt holds the grade only if it changes the penalty. */
 import { claim, type Claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
-import { endsBeforeDue, lateness, type LatePolicy } from '../time/late.ts';
+import type { RosterEntry } from '../formats/roster-entry.ts';
+import { costAt, endsBeforeDue } from '../time/late.ts';
 import { isInUtc } from '../time/moments.ts';
 import { DAY_MS, zonesWithAnyChange } from '../time/zones.ts';
 import { conflictsWith } from './reconcile.ts';
@@ -19,6 +20,9 @@ const CORRECT_YEAR =
 const CHECK_TIME =
   'Check the time in the column "handed in", and `due` and `zone` in grading.yaml. ' +
   'If they are right, accept the points.';
+const GET_LIST =
+  "Download the platform's list again. If you have typed the time, correct it. If you changed the files yourself, " +
+  'accept the points.';
 
 /** Lists the doubts about a submission's lateness. */
 export function doubtsOnTime(timing: Timing): Hold[] {
@@ -31,11 +35,6 @@ export function doubtsOnTime(timing: Timing): Hold[] {
     ...oddDates(timing, timeMs),
     ...unknownClockChange(timing, timeMs),
   ].map((doubt) => ({ ...doubt, claims: [listed, ...(doubt.claims ?? [])] }));
-}
-
-/** Grows with the penalty for work from this time. It ignores the term's allowance, whose use is a cost too. */
-function costAt(policies: readonly LatePolicy[], atMs: number): number {
-  return policies.reduce((cost, policy) => cost + 1 - lateness(atMs, 0, policy).factor, 0);
 }
 
 /** Work without a time isn't charged. It's here, so all that we know without a claim is that it arrived by now. */
@@ -65,6 +64,8 @@ function describeConflict(conflict: SourcedTime, { timeMs }: Timing): Hold {
       return hold('disputed-lateness', NOT_MARKED, CHECK_EXTENSION);
     case 'new upload':
       return hold('marked-late', 'This is a new upload, but its listed time is that of the earlier one.');
+    case 'new files':
+      return hold('marked-late', "The files have changed, but their listed time hasn't.", GET_LIST);
     case 'platform':
       return conflict.describe();
   }
@@ -94,7 +95,11 @@ function oddDates(timing: Timing, timeMs: number): Hold[] {
   ];
   const aheadMs = Math.min(...policies.map(({ dueMs }) => dueMs)) - timeMs;
   if (costAt(own, timeMs) > 0) {
-    const { extendedTo } = entries.find((entry) => endsBeforeDue(entry, policies)) ?? {};
+    // The platform's own count of lateness already covers a date that another time zone has moved.
+    const dayBefore = policies.map((policy) => ({ ...policy, dueMs: policy.dueMs - DAY_MS }));
+    const isTooEarly = (entry: RosterEntry): boolean =>
+      endsBeforeDue(entry, entry.lateness?.due === entry.extendedTo ? dayBefore : policies);
+    const { extendedTo } = entries.find(isTooEarly) ?? {};
     if (extendedTo !== undefined)
       return odd(`The extension (${extendedTo}) ends before the due date.`, undefined, [
         claim('deadline', 'list', extendedTo),

@@ -156,7 +156,7 @@ class Scoring {
   readonly #tests: readonly Progress[];
   /** CPU time of all runs so far, in ms. `limits.wallMs` applies to this total, not to each job. */
   #spentMs = 0;
-  /** How many runs `onPlanned` knows of, without those that replace an unfair seed. */
+  /** How many runs `onPlanned` knows of, not counting replacements for unfair seeds. */
   #planned = 0;
   /** All rounds share one child process, because a new process is slow until V8 has optimized its code. */
   readonly #keeper = new ChildKeeper();

@@ -16,6 +16,7 @@ export function termsOfPlan(plan: LabPlan, config: GradingConfig, goEdition: str
   const tests = testsOf(plan.lab);
   const isHidden = ({ id }: TestInfo): boolean => plan.hidden.has(id) || id === plan.search?.test.id;
   const settings = config.labs?.[plan.lab.id] ?? {};
+  const { commit } = settings;
   const publicTests = tests.filter((test) => !isHidden(test));
   // A file of overrides also adds Go's tests to a plan, but it changes no terms.
   const namesTests = patternsOf(settings).length > 0;
@@ -46,6 +47,7 @@ export function termsOfPlan(plan: LabPlan, config: GradingConfig, goEdition: str
     goEdition: goEdition ?? null,
     lostRuns: config.limits?.lostRuns ?? null,
     ...lateTerms(late),
+    commit: typeof commit === 'object' ? `{ tag: ${commit.tag} }` : (commit ?? null),
     termLateDays: config.termLateDays?.days ?? null,
     termLateHours: config.termLateHours?.hours ?? null,
   };

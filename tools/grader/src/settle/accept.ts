@@ -36,7 +36,8 @@ export function acceptedReasons(
   accept: readonly Acceptance[],
   rows: readonly Named[],
 ): (name: string) => readonly Accepted[] {
-  const lines = accept.map(({ reason, student }) => {
+  const lines = accept.flatMap(({ reason, student }) => {
+    if (reason === 'same-uploads') return [];
     if (student === undefined) return { reason, isForAll: true, meant: rows };
     const [, name = student, mark] = MARKED.exec(student) ?? [];
     return { reason, isForAll: false, mark, meant: rowsMeant(name, rows) };

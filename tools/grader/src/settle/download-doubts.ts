@@ -2,26 +2,32 @@
 import { shortPoints } from '@lockstep/runs';
 import { claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
-import type { SubmissionResult } from '../formats/results.ts';
+import type { LabResult, SubmissionResult } from '../formats/results.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import type { LatePolicy } from '../time/late.ts';
 import { formatTime } from '../time/moments.ts';
+import { manualPointsOf } from './manual-points.ts';
 import { workOf } from './situation.ts';
 
 /**
  * Holds a grade if the platform's time has moved, but the work hasn't changed. The hold stays until other work
  * arrives, or the time is corrected.
+ *
+ * @param shiftMs see {@link shiftOf}.
  */
 export function doubtOnDownload(
   row: SubmissionResult,
   earlier: SubmissionResult | undefined,
   entries: readonly RosterEntry[],
+  shiftMs = 0,
 ): Hold[] {
   if (earlier === undefined || !entries.some(hasReportedTime)) return [];
   if (!hasCode(row) || workOf(row) !== workOf(earlier)) return [];
+  // The last grading already had the upload that the list now reports.
+  if (earlier.listedUpload?.newer !== undefined && earlier.accepted?.['marked-late'] === undefined) return [];
   const { handedInAt = '' } = row;
   const wasHeld = earlier.holds?.some(({ reason }) => reason === 'outdated-download') === true;
-  const [listedMs, beforeMs] = [Date.parse(handedInAt), Date.parse(earlier.handedInAt ?? '')];
+  const [listedMs, beforeMs] = [Date.parse(handedInAt), Date.parse(earlier.handedInAt ?? '') + shiftMs];
   const hasMoved = listedMs > beforeMs || (listedMs === beforeMs && wasHeld);
   const text = "The listed time is later than at the last grading, but the code hasn't changed.";
   return hasMoved
@@ -29,31 +35,55 @@ export function doubtOnDownload(
     : [];
 }
 
+/** No two time zones are further apart. */
+const MOST_SHIFT_MS = 26 * 3_600_000;
+
 /**
- * Holds a lab that doesn't build, if that would take away settled points. The hold carries those points forward,
- * because the row that had them is replaced.
+ * Returns how far another time zone has moved a platform's times since the last grading. A zone moves all times
+ * alike, and a new upload only moves its own time further.
+ *
+ * @param moves how far each submission's time has moved, in ms.
+ */
+export function shiftOf(moves: readonly number[]): number {
+  const [least = 0, next] = moves.toSorted((a, b) => a - b);
+  return least === next && Math.abs(least) <= MOST_SHIFT_MS ? least : 0;
+}
+
+/**
+ * Holds a newer upload that earns nothing, if that would take away settled points. The hold carries those points
+ * forward, because the row that had them is replaced.
  */
 export function doubtsOnBrokenUpload(row: SubmissionResult, earlier: SubmissionResult | undefined): Hold[] {
   if (earlier === undefined) return [];
   // A grade that only waits for a person's points has settled those of its tests.
   const hadNoDoubt = (earlier.holds ?? []).every(({ reason }) => reason === 'manual-points');
-  return row.labs.flatMap(({ lab, status, points, needsReview }) => {
-    if ((status !== 'refused' && status !== 'missing') || needsReview === true) return [];
+  return row.labs.flatMap((result) => {
+    const { lab, status, points, hash, needsReview } = result;
+    const isUnbuilt = status === 'refused' || status === 'missing';
+    const earnsNothing = status === 'graded' && earnedIn(row, result) === 0;
+    if ((!isUnbuilt && !earnsNothing) || needsReview === true) return [];
+
     const carried = earlier.holds?.find((one) => one.reason === 'broken-upload' && one.lab === lab)?.claims;
     const before = earlier.labs.find((one) => one.lab === lab);
     const wasSettled = hadNoDoubt && earlier.points > 0 && before?.status === 'graded';
-    const claims =
-      wasSettled && before.points > points
-        ? [
-            claim('points', 'earlier', shortPoints(before.points)),
-            claim('upload', 'earlier', workOf(earlier)),
-          ]
-        : carried;
+    const isLoss =
+      wasSettled &&
+      (isUnbuilt ? before.points > points : before.hash !== hash && earnedIn(earlier, before) > 0);
+    const claims = isLoss
+      ? [claim('points', 'earlier', shortPoints(before.points)), claim('upload', 'earlier', workOf(earlier))]
+      : carried;
     const [settled] = claims ?? [];
     if (claims === undefined || settled === undefined) return [];
-    const text = `This upload doesn't build, but the one before it earned ${settled.value} points.`;
+    const text = isUnbuilt
+      ? `This upload doesn't build, but the one before it earned ${settled.value} points.`
+      : `This upload earns nothing, but the one before it earned ${settled.value} points.`;
     return { ...hold('broken-upload', text), lab, claims };
   });
+}
+
+/** The points of a lab's tests after the late penalty. */
+function earnedIn(row: SubmissionResult, lab: LabResult): number {
+  return (lab.points - manualPointsOf(lab)) * ((lab.late ?? row.late)?.factor ?? 1);
 }
 
 /**
@@ -79,6 +109,6 @@ export function hasCode({ labs }: SubmissionResult): boolean {
 }
 
 /** A platform's time moves because of a new upload. A typed time moves because the teacher corrects it. */
-function hasReportedTime({ listedId, submissionTag, replacedTimes }: RosterEntry): boolean {
+export function hasReportedTime({ listedId, submissionTag, replacedTimes }: RosterEntry): boolean {
   return (listedId ?? submissionTag) !== undefined && replacedTimes === undefined;
 }

@@ -84,7 +84,7 @@ function describeMissing(students: number): string {
 /**
  * The line repeats the students who are already accepted, because it replaces the reason's line in the settings.
  *
- * @param isWhole true if nobody else is held for this reason.
+ * @param isWhole true if no other student is held for this reason.
  */
 function acceptLine(
   reason: HoldReason,

@@ -10,9 +10,9 @@ import { adjustmentsOf, formatArithmetic } from './arithmetic.ts';
 
 /** The overrides of a submission. */
 export interface GroupOverrides {
-  /** Those that apply to the whole group, or to the only student. */
+  /** The lines for the whole group, or for the only student. */
   readonly shared: readonly Override[];
-  /** Those that apply to one member. */
+  /** The lines for one member. */
   readonly own: ReadonlyMap<Person, readonly Override[]>;
 }
 

@@ -6,21 +6,42 @@ import { hasCode } from './download-doubts.ts';
 
 const PUT_BACK =
   "Put the work back into the class's folder. If it no longer counts, override the total with 0.";
+const PULL =
+  'Pull the clones with their tags, in case a push is missing. To grade a commit from after the deadline, give an ' +
+  'extension. To give points without work, override the total.';
 
 /** True for missing work that no claim contradicts. */
 export function isPlainlyMissing({ reason, claims = [] }: Hold): boolean {
   return reason === 'missing' && claims.length === 0;
 }
 
-/** Holds a student who has no work for any lab, unless each lab has the teacher's own points. */
-export function doubtOnMissing(row: SubmissionResult, earlier: SubmissionResult | undefined): Hold[] {
+/**
+ * Adds a hold for a student who has no work for any lab, unless each lab has the teacher's own points.
+ *
+ * @param hasCommitRule true if the setting `commit` chooses the work.
+ */
+export function withMissing(
+  doubts: readonly Hold[],
+  row: SubmissionResult,
+  earlier: SubmissionResult | undefined,
+  hasCommitRule: boolean,
+): readonly Hold[] {
   const isAbsent = row.isAbsent === true;
   const hasNoWork = isAbsent || row.labs.every(({ status }) => status === 'missing');
-  if (!hasNoWork || row.labs.every(({ override }) => override !== undefined)) return [];
-  if (!isAbsent || earlier === undefined || !hadWork(earlier))
-    return [{ ...hold('missing', 'No work was found.'), claims: [] }];
+  if (!hasNoWork || row.labs.every(({ override }) => override !== undefined)) return doubts;
+  if (!isAbsent || earlier === undefined || !hadWork(earlier)) {
+    const plain = hold('missing', 'No work was found.', hasCommitRule ? PULL : undefined);
+    return [...doubts, { ...plain, claims: [] }];
+  }
+
+  const hadIt = claim('presence', 'earlier', 'submitted');
+  // A list's claim explains the absence better, so one hold has both.
+  if (doubts.some(({ reason }) => reason === 'missing'))
+    return doubts.map((one) =>
+      one.reason === 'missing' ? { ...one, claims: [...(one.claims ?? []), hadIt] } : one,
+    );
   const text = "An earlier grading had work from this student, but the class's folder has none.";
-  return [{ ...hold('missing', text, PUT_BACK), claims: [claim('presence', 'earlier', 'submitted')] }];
+  return [...doubts, { ...hold('missing', text, PUT_BACK), claims: [hadIt] }];
 }
 
 /** The hold carries the claim forward, because the row that had the work is replaced. */

@@ -2,7 +2,12 @@ import { listDigests } from '../reconcile/list-digests.ts';
 import { readExportNames } from '../platforms/export-names.ts';
 import { acceptedReasons } from './accept.ts';
 import type { SubmissionResult } from '../formats/results.ts';
-import { anyPolicy } from '../reconcile/handed-in.ts';
+import { listedBefore, recordUpload, type Listed } from '../reconcile/listed-upload.ts';
+import { keysOfRow } from '../formats/row-names.ts';
+import { parseExtension } from '../time/moments.ts';
+import { hasCode, hasReportedTime, shiftOf } from './download-doubts.ts';
+import { workOf } from './situation.ts';
+import { anyPolicy, handedInMs } from '../reconcile/handed-in.ts';
 import { settle } from './settle.ts';
 import type { HandedIn } from './settlement.ts';
 import { downloadedByMs } from '../read/download/download-time.ts';
@@ -25,7 +30,7 @@ export class ClassSettler {
   readonly #grading: Grading;
   readonly #earlier: readonly SubmissionResult[];
   readonly #acceptedFor: ReturnType<typeof acceptedReasons>;
-  readonly #ofClass: Occasion & Pick<HandedIn, 'hasLateMarks' | 'downloadedMs'>;
+  readonly #ofClass: Occasion & Pick<HandedIn, 'hasLateMarks' | 'downloadedMs' | 'shiftMs'>;
 
   /** @throws `BadGrading` if a name under `accept` fits several students. */
   constructor(everybody: MatchedClass, grading: Grading, { earlier = [] }: GradeOptions, occasion: Occasion) {
@@ -37,6 +42,7 @@ export class ClassSettler {
       ...occasion,
       hasLateMarks: submissions.some(({ isMarkedLate }) => isMarkedLate),
       downloadedMs: downloadedByMs(submissions),
+      shiftMs: shiftOf([...everybody.identities].flatMap((one) => this.#moveOf(...one))),
     };
     const present = [...everybody.identities].map(([{ name }, identity]) => ({ name, identity }));
     this.#acceptedFor = acceptedReasons(grading.accept ?? [], [...present, ...everybody.absent]);
@@ -46,16 +52,33 @@ export class ClassSettler {
   present(
     graded: SubmissionResult,
     submission: Submission,
-    identity: Identity,
+    matched: Identity,
     noticed: Required<Pick<Submission, 'notes' | 'routineNotes'>>,
   ): SubmissionResult {
-    const handedIn = { ...submission, ...originOf(submission, this.#earlierRow(submission.name, identity)) };
+    const earlier = this.#earlierRow(submission.name, matched);
+    const hasLeft = earlier !== undefined && this.#hasLeft(earlier);
+    const identity = hasLeft ? asLastGraded(matched, earlier) : matched;
+    const origin = originOf(submission, earlier);
+
+    // The platform's list forgets the upload of a student who has left, or whose attempt was reopened.
+    const isForgotten = hasLeft || identity.entries.some(({ presence }) => presence?.state === 'reopened');
+    const today = this.#listed(submission, identity);
+    const kept =
+      today === undefined && isForgotten && earlier ? listedBefore(submission, earlier) : undefined;
+    const hasOtherCode =
+      earlier !== undefined &&
+      hasCode(earlier) &&
+      workOf({ ...earlier, labs: graded.labs }) !== workOf(earlier);
     return this.#settle(graded, identity, {
-      ...handedIn,
+      ...submission,
+      ...origin,
+      ...(kept && { handedInAt: kept.at }),
+      ...(kept?.extendedTo && { extendedTo: kept.extendedTo }),
+      ...(today && { listedUpload: recordUpload(today, submission, earlier, hasOtherCode) }),
       notes: [...(submission.notes ?? []), ...noticed.notes],
       routineNotes: [...(submission.routineNotes ?? []), ...noticed.routineNotes],
       committedMs: anyPolicy(this.#grading) && lastCommitMs(submission),
-      others: othersOf(identity, this.#everybody.identities),
+      others: othersOf(matched, this.#everybody.identities),
     });
   }
 
@@ -74,16 +97,46 @@ export class ClassSettler {
     identity: Identity,
     handin: Omit<HandedIn, keyof Occasion>,
   ): SubmissionResult {
+    const earlier = this.#earlierRow(result.name, identity);
     const context = {
       accepted: this.#acceptedFor(result.name),
       ...this.#ofClass,
-      earlier: this.#earlierRow(result.name, identity),
+      earlier,
+      // The record outlasts its time and its files, because either may come back.
+      listedUpload: handin.listedUpload ?? earlier?.listedUpload,
     };
     const row = settle(result, identity, { ...handin, ...context }, this.#grading);
     return withDigests(withOwnLines(row, identity), this.#grading);
   }
 
-  /** Work that matched nobody had a row of its own, but overrides and acceptances were in its student's row. */
+  #listed(submission: Submission, identity: Identity): Listed | undefined {
+    const timeMs = handedInMs(identity, submission, this.#grading);
+    if (timeMs === undefined) return undefined;
+    const policy = anyPolicy(this.#grading);
+    const granted = identity.entries.flatMap(({ lateness }) => lateness?.due ?? []);
+    const grantedMs = Math.max(0, ...granted.flatMap((due) => (policy && parseExtension(due, policy)) ?? []));
+    return {
+      at: new Date(timeMs).toISOString(),
+      ...(grantedMs > 0 && { extendedTo: new Date(grantedMs).toISOString() }),
+    };
+  }
+
+  /** How far the platform's time has moved since the last grading, in ms, if both have one. */
+  #moveOf(submission: Submission, identity: Identity): number[] {
+    const before = this.#earlierRow(submission.name, identity)?.handedInAt;
+    const timeMs = handedInMs(identity, submission, this.#grading);
+    if (before === undefined || timeMs === undefined || !identity.entries.some(hasReportedTime)) return [];
+    return [timeMs - Date.parse(before)];
+  }
+
+  /** True if the class list has none of a row's students. Without a class list, nothing shows that. */
+  #hasLeft(row: SubmissionResult): boolean {
+    const members = this.#grading.roster.filter(({ onlyIn }) => onlyIn !== 'supplement');
+    const own = new Set(keysOfRow(row));
+    return members.length > 0 && members.every(({ keys }) => keys.isDisjointFrom(own));
+  }
+
+  /** Work that matched no student had a row of its own, but overrides and acceptances were in its student's row. */
   #earlierRow(name: string, { students }: Identity): SubmissionResult | undefined {
     const isTheirs = (row: SubmissionResult): boolean =>
       students.some(({ id }) => row.students?.some((one) => one.id === id));
@@ -91,6 +144,13 @@ export class ClassSettler {
     if (named !== undefined && isTheirs(named)) return named;
     return this.#earlier.find(isTheirs) ?? named;
   }
+}
+
+/** Only the class list connects a student's several ids. Once it lacks them, the row has to keep them. */
+function asLastGraded(identity: Identity, earlier: SubmissionResult): Identity {
+  const { students = identity.students } = earlier;
+  if (identity.entries.length > 0) return identity;
+  return { ...identity, students, keys: identity.keys.union(new Set(keysOfRow(earlier))) };
 }
 
 /** If the settings chose a commit, later ones are for other assignments. */

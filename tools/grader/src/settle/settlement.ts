@@ -10,7 +10,14 @@ import { isSamePerson } from '../read/lists/term-days.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
 import { answerDoubts, type Accepted } from './accept.ts';
 import { applyCeiling } from './apply-ceiling.ts';
-import { deadlineOf, lateness, withClockChange, type Lateness, type LatePolicy } from '../time/late.ts';
+import {
+  deadlineOf,
+  lateness,
+  summedDeadlineOf,
+  withClockChange,
+  type Lateness,
+  type LatePolicy,
+} from '../time/late.ts';
 import { deductionsOf } from '../score/deductions.ts';
 import { hasScore } from '../score/has-score.ts';
 import { doubtsOnManualPoints, withManualPoints } from './manual-points.ts';
@@ -19,7 +26,8 @@ import { keysOfRow } from '../formats/row-names.ts';
 import { isManual, worthOf } from './override-worth.ts';
 import { misfitOverrides, outdatedOverrides, unansweredBy } from './override-doubts.ts';
 import { doubtOnDownload, doubtOnEarlyDownload, doubtsOnBrokenUpload } from './download-doubts.ts';
-import { doubtOnMissing } from './missing-work.ts';
+import { withMissing } from './missing-work.ts';
+import { doubtsOnDeadline } from '../reconcile/deadline-doubts.ts';
 import { doubtsOnTime } from '../reconcile/time-doubts.ts';
 import { situationsOf, standingsOf, type Standing } from './situation.ts';
 import { doubtOnOthers, isMoot, isOverridden } from './work-doubts.ts';
@@ -49,6 +57,10 @@ export interface HandedIn extends Pick<
   readonly committedMs?: number | undefined;
   /** The class's download is from this time or earlier, in ms since 1970. */
   readonly downloadedMs?: number | undefined;
+  /** The upload that the listed time is for. */
+  readonly listedUpload?: SubmissionResult['listedUpload'] | undefined;
+  /** How far another time zone has moved the platform's times since the last grading, in ms. */
+  readonly shiftMs?: number;
   /** When the grading began, in ms since 1970. Every doubt is judged at this time. */
   readonly nowMs: number;
   /** False if one submission is graded by itself, as in an autograder, which the platform runs for each upload. */
@@ -126,7 +138,7 @@ export class Settlement {
     const { students } = this.#identity;
     const known = keysOfRow({ name, students: [...students] });
     const aliases = [...this.#identity.keys].filter((key) => !known.includes(key)).sort();
-    const { exportName, isAbsent, commit } = this.#handin;
+    const { exportName, isAbsent, commit, listedUpload } = this.#handin;
     const settled = given.map((lab) => this.#settleLab(lab));
     const used = this.#useTermDays(settled);
     const labs = settled.map((lab) => this.#withLateness(lab));
@@ -141,6 +153,7 @@ export class Settlement {
       status: 'graded',
       ...(isAbsent && { isAbsent }),
       ...(this.#time === undefined ? {} : { handedInAt: new Date(this.#time).toISOString() }),
+      ...(listedUpload && { listedUpload }),
       ...(exportName === undefined ? {} : { exportName }),
       ...(commit && { commit }),
       ...(late === undefined || late.days === 0 ? {} : { late: { ...late, ...used, before } }),
@@ -155,21 +168,22 @@ export class Settlement {
     };
   }
 
-  /** Lists the doubts that could change the row's points, apart from those that an override answers. */
+  /** Lists the doubts that could change the row's points, unless an override answers them. */
   #doubts(row: SubmissionResult, result: SubmissionResult, standings: readonly Standing[]): Hold[] {
     const hasPoints = row.labs.some(({ points }) => points > 0);
     const { isAbsent = false, isClass, nowMs } = this.#handin;
     const total = standings.find(({ target }) => target === 'total');
+    const ofLabs = [
+      ...this.#found(result),
+      ...this.#doubtsOnWorkSoFar(row),
+      ...(isClass && !isAbsent ? doubtsOnBrokenUpload(row, this.#earlier) : []),
+    ].filter((doubt) => !isMoot(doubt, result) && !isOverridden(doubt, result, standings));
+    const hasCommitRule = this.#grading.commit !== undefined;
     const ofWork = [
-      ...[
-        ...this.#found(result),
-        ...this.#doubtsOnWorkSoFar(row),
-        ...(isClass && !isAbsent ? doubtsOnBrokenUpload(row, this.#earlier) : []),
-      ].filter((doubt) => !isMoot(doubt, result) && !isOverridden(doubt, result, standings)),
+      ...(isClass || isAbsent ? withMissing(ofLabs, row, this.#earlier, hasCommitRule) : ofLabs),
       ...doubtOnOthers(this.#handin.others),
       ...(hasPoints ? doubtOnDraft(this.#identity.entries) : []),
-      ...(isClass || isAbsent ? doubtOnMissing(row, this.#earlier) : []),
-      ...doubtOnDownload(row, this.#earlier, this.#identity.entries),
+      ...doubtOnDownload(row, this.#earlier, this.#identity.entries, this.#handin.shiftMs),
       ...this.#policies.flatMap((policy) =>
         doubtOnEarlyDownload(row, this.#handin.downloadedMs, this.#ownPolicy(policy), nowMs),
       ),
@@ -224,16 +238,19 @@ export class Settlement {
     const ownIn = (zone: string): LatePolicy[] => earning.map((one) => this.#ownPolicy({ ...one, zone }));
     const { entries } = this.#identity;
     const lastDueMs = this.#ownPolicy(last).dueMs;
-    return doubtsOnTime({
+    const summed = earning.map((policy) => this.#ownPolicy(policy, summedDeadlineOf));
+    const timing = {
       ...this.#handin,
       timeMs: this.#time,
       entries,
       own,
+      summed,
       ownIn,
       policies,
       last,
       lastDueMs,
-    });
+    };
+    return [...doubtsOnTime(timing), ...doubtsOnDeadline(timing)];
   }
 
   #doubtOnTermDays(): Hold[] {
@@ -371,14 +388,14 @@ export class Settlement {
   /**
    * A student's own deadline applies if it's later than the class's. A group gets the latest deadline of any member.
    */
-  #ownPolicy(policy: LatePolicy): LatePolicy {
+  #ownPolicy(policy: LatePolicy, dueOf = deadlineOf): LatePolicy {
     const { entries } = this.#identity;
     const local = entries.reduce((own, { handedIn = '' }) => withClockChange(own, handedIn), policy);
     const { extendedTo = '', classDue = '' } = this.#handin;
     // The platform has one date for the assignment, which stands for that of its last lab.
     const isLast = this.#policies.every((other) => other.dueMs <= policy.dueMs);
     const dueMs = Math.max(policy.dueMs, (isLast && Date.parse(classDue)) || 0);
-    return { ...local, dueMs: deadlineOf(entries, { ...local, dueMs }, Date.parse(extendedTo) || 0) };
+    return { ...local, dueMs: dueOf(entries, { ...local, dueMs }, Date.parse(extendedTo) || 0) };
   }
 
   get #policies(): LatePolicy[] {

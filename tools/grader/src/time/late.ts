@@ -72,16 +72,22 @@ function parseDue(text: string, named?: string): { dueMs: number; zone: string }
  */
 export function deadlineOf(entries: readonly RosterEntry[], policy: LatePolicy, grantedMs = 0): number {
   const sections = entries.flatMap(({ sectionDues = [] }) => sectionDues);
-  const sectionMs = Math.max(policy.dueMs, ...sections.map((one) => extend(policy.dueMs, [one], policy)));
+  const sectionMs = extend(policy.dueMs, sections, policy);
   const standing = entries.map(({ standingDays = 0 }) => ({ extraDays: standingDays }));
-  return extend(Math.max(extend(sectionMs, standing, policy), grantedMs), entries, policy);
+  return Math.max(extend(extend(sectionMs, standing, policy), entries, policy), grantedMs);
 }
 
-/** A date replaces the deadline if it's later. Days are added. */
+/** The same as {@link deadlineOf}, if the assignment's extra days come on top of its extensions to a date. */
+export function summedDeadlineOf(entries: readonly RosterEntry[], policy: LatePolicy, grantedMs = 0): number {
+  const dated = entries.map((entry) => ({ ...entry, extraDays: 0 }));
+  return extend(deadlineOf(dated, policy, grantedMs), entries, policy);
+}
+
+/** Returns the latest deadline that any one of the extensions gives. */
 function extend(deadlineMs: number, extensions: readonly Extension[], policy: LatePolicy): number {
   const dates = extensions.flatMap(({ extendedTo = '' }) => parseExtension(extendedTo, policy) ?? []);
   const days = Math.max(0, ...extensions.map(({ extraDays = 0 }) => extraDays));
-  return addDays(Math.max(deadlineMs, ...dates), days, policy.zone);
+  return Math.max(addDays(deadlineMs, days, policy.zone), ...dates);
 }
 
 /** True if an own due date is before the due dates of all these labs. Lists often leave out the seconds. */
@@ -198,4 +204,9 @@ export function deductorInText(text = ''): 'lockstep' | 'platform' {
 export function dueInText(text = ''): Pick<LatePolicy, 'dueMs' | 'zone'> | undefined {
   const [, ms, zone] = /^dueMs (\d{1,15}), zone ([^,]+)/.exec(text) ?? [];
   return zone !== undefined && isZone(zone) ? { dueMs: Number(ms), zone } : undefined;
+}
+
+/** Grows with the penalty for work from this time. It ignores the term's allowance, whose use is a cost too. */
+export function costAt(policies: readonly LatePolicy[], atMs: number): number {
+  return policies.reduce((cost, policy) => cost + 1 - lateness(atMs, 0, policy).factor, 0);
 }

@@ -7,10 +7,21 @@ import type { LatePolicy } from './late.ts';
 /** What is known about when a student handed in. All times are in ms since 1970. */
 export interface Timing extends Pick<
   Submission,
-  'isMarkedLate' | 'platform' | 'handedInAt' | 'handedIn' | 'exportName' | 'commit'
+  | 'isMarkedLate'
+  | 'platform'
+  | 'handedInAt'
+  | 'handedIn'
+  | 'exportName'
+  | 'commit'
+  | 'extendedTo'
+  | 'classDue'
 > {
   /** The student's row in the last grading. */
   readonly earlier?: SubmissionResult | undefined;
+  /** How far another time zone has moved the platform's times since then. */
+  readonly shiftMs?: number;
+  /** The upload that the listed time is for. */
+  readonly listedUpload?: SubmissionResult['listedUpload'] | undefined;
   /** True if the download marks anybody's work as late. Otherwise the platform may have no due date. */
   readonly hasLateMarks?: boolean;
   /** The time that the penalty is based on. */
@@ -21,6 +32,8 @@ export interface Timing extends Pick<
   readonly entries: readonly RosterEntry[];
   /** The policies of the labs that earned points, each with the student's own deadline. */
   readonly own: readonly LatePolicy[];
+  /** {@link own}, if extra days come on top of an extension to a date. */
+  readonly summed: readonly LatePolicy[];
   /** Returns {@link own} as it would be in a named zone. */
   readonly ownIn: (zone: string) => readonly LatePolicy[];
   /** The class's policies. */

@@ -179,6 +179,7 @@ function termsOfLab(
     ...(plan.lab.standIns && { standIns: plan.lab.standIns }),
     summary: [...summaryOf(assignment, total, hiddenPoints, due), ...onTop],
     rules: [
+      ...commitRules(grading),
       ...lateRules(plan, grading),
       ...scoringRules(plan, grading),
       ...onTop,
@@ -214,9 +215,16 @@ function summaryOf(assignment: string | undefined, total: number, hidden: number
   ];
 }
 
+function commitRules({ commit }: Grading): string[] {
+  if (commit === undefined) return [];
+  return commit === 'before-deadline'
+    ? ["The grader takes your last commit before the deadline. Later commits don't count."]
+    : [`The grader takes the commit with the tag ${commit.tag}, so push that tag too.`];
+}
+
 function lateRules(plan: LabPlan, grading: Grading): string[] {
   const late = plan.late ?? grading.late;
-  if (late === undefined) return [];
+  if (late === undefined || grading.commit === 'before-deadline') return [];
   const { freeDays, penaltyPerDay, penaltyPerHour, maxPenalty, lastDay } = late;
   const term =
     grading.termDays && count(grading.termDays.days, `free late ${grading.termDays.unit ?? 'day'}`);

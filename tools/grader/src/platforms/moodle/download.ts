@@ -15,5 +15,6 @@ export const download: PlatformDownload = {
   ],
   submissionIdIn: ({ id }) => id,
   hasStudentFolders: true,
+  reusesNames: true,
   numbersGroups: true,
 };

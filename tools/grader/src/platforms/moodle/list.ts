@@ -2,7 +2,7 @@ import { claim, type ListedLateness, type Range } from '../../formats/claims.ts'
 import { hold, type Hold } from '../../formats/holds.ts';
 import { until, type Timing } from '../../time/timing.ts';
 import { parseExtension } from '../../time/moments.ts';
-import { DAY_MS } from '../../time/zones.ts';
+import { DAY_MS, toLocal } from '../../time/zones.ts';
 import {
   HOUR_MS,
   LATE_BUT_EARLY,
@@ -13,7 +13,7 @@ import {
   SECOND_MS,
   withoutSeconds,
 } from '../lateness.ts';
-import type { PlatformList } from '../platform.ts';
+import type { PlatformClaim, PlatformList } from '../platform.ts';
 import { participantNumber } from './worksheet.ts';
 
 const CHECK_PROFILE =
@@ -77,4 +77,34 @@ function describeConflict(said: string, timing: Timing): Hold {
   const text = `Moodle says "${said}", but by the listed time, the work is ${ownLateness(timing)} late.`;
   if (isPunctual) return hold('marked-late', LATE_BUT_EARLY, CHECK_PROFILE);
   return hold('disputed-lateness', said === '' ? NOT_MARKED : text, CHECK_PROFILE);
+}
+
+/**
+ * The worksheet has the zone of the person who downloads it. That moves a time and its due date alike, so it matters
+ * only if the teacher has typed one of the two. A due date at another time of day than ours may be such a move.
+ */
+export function timeClaims({ entries, timeMs, last, lastDueMs }: Timing): PlatformClaim[] {
+  const { lateness, replacedTimes } = entries.find((one) => one.lateness?.platform === 'Moodle') ?? {};
+  const { due = '', lateBy = [] } = lateness ?? {};
+  const listedDueMs = parseExtension(due, last);
+  if (timeMs === undefined || listedDueMs === undefined) return [];
+
+  const isTimeTyped = replacedTimes !== undefined;
+  const isDeadlineTyped = withoutSeconds(lastDueMs) > Math.max(listedDueMs, last.dueMs);
+  const isDeadlineListed = !isDeadlineTyped && listedDueMs > last.dueMs;
+  const isMixed = isTimeTyped ? isDeadlineListed : isDeadlineTyped && lateBy.length > 0;
+  const timeOfDay = (ms: number): number => withoutSeconds(toLocal(ms, last.zone)) % DAY_MS;
+  const aheadMs = (timeOfDay(listedDueMs) - timeOfDay(last.dueMs) + DAY_MS) % DAY_MS;
+  if (!isMixed || aheadMs === 0) return [];
+
+  // An earlier deadline costs the same as a later time.
+  const readings = [aheadMs, aheadMs - DAY_MS].map((ms) => (isTimeTyped ? timeMs + ms : timeMs - ms));
+  const text = `The worksheet's due date (${due}) may be in another time zone than the dates in your own list.`;
+  return [
+    {
+      claim: claim('deadline', 'list', listedDueMs),
+      ranges: readings.map((ms) => ({ fromMs: ms, toMs: ms })),
+      describe: () => hold('disputed-lateness', text, CHECK_PROFILE),
+    },
+  ];
 }

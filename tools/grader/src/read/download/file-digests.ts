@@ -1,9 +1,13 @@
 /* Tells whether uploads on the disk are the same. */
 import { isIgnored } from '@lockstep/test-harness/load';
+import type { Handin } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { digest } from '../../formats/digest.ts';
+import type { Submission } from '../../formats/submission.ts';
+import { downloadOf } from '../../platforms/platforms.ts';
+import { downloadIdOf } from './unpack-class.ts';
 
 /** Of a larger file, only the size counts. */
 const MOST_BYTES = 20 << 20;
@@ -30,4 +34,29 @@ export function contentOf(path: string, depth = 0): string | number {
     // The grading reports what it can't read.
     return 'unreadable';
   }
+}
+
+/** Digests each file of a submission, whatever its name and its folder are. */
+export function contentsOf({ path, files }: Handin): string[] {
+  const all = [...(files?.values() ?? [path])].flatMap((one) => filesUnder(one, 0));
+  return [...new Set(all.map((file) => digest(contentOf(file)).slice(0, 12)))].sort();
+}
+
+function filesUnder(path: string, depth: number): string[] {
+  try {
+    if (!lstatSync(path).isDirectory() || depth === MOST_DEPTH) return [path];
+    const names = readdirSync(path).filter((name) => !isIgnored(name));
+    return names.flatMap((name) => filesUnder(join(path, name), depth + 1));
+  } catch {
+    // The grading reports what it can't read.
+    return [path];
+  }
+}
+
+/** Adds the contents to a submission whose name doesn't identify its upload. */
+export function withUpload(submission: Submission): Submission {
+  const { platform, handin } = submission;
+  if (!downloadOf(platform).reusesNames) return submission;
+  const download = downloadIdOf(handin.path);
+  return { ...submission, upload: { files: contentsOf(handin), ...(download && { download }) } };
 }

@@ -260,8 +260,7 @@ export class Replacements {
   }
 
   /**
-   * Returns a hold for each of the student's unused corrections, except for those that the applied correction makes
-   * obsolete.
+   * Returns a hold for each of the student's unused corrections, unless the applied correction makes it obsolete.
    */
   #passedOver(applied: Replacement): Hold[] {
     const matters = (other: Replacement, id: string): boolean =>

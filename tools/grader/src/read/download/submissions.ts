@@ -8,6 +8,7 @@ import { classItems, archiveWithin, ClassFolder, type ClassItem } from './class-
 import { exportNameOf, platformIdOf, readExportNames } from '../../platforms/export-names.ts';
 import type { ExportName } from '../../platforms/platform.ts';
 import { downloadOf, METADATA_FILES, readMetadata, readMetadataBeside } from '../../platforms/platforms.ts';
+import { withUpload } from './file-digests.ts';
 import { importsOf } from './renamed-files.ts';
 import { refuseGarbledNames } from './garbled-names.ts';
 import { unpackClass } from './unpack-class.ts';
@@ -38,7 +39,7 @@ export async function findSubmissions(
   chosen: readonly LabInfo[] | undefined,
 ): Promise<ClassList> {
   const wanted = chosen ?? labs;
-  const submissions = named(paths.flatMap((path) => submissionsIn(path, wanted)));
+  const submissions = named(paths.flatMap((path) => submissionsIn(path, wanted))).map(withUpload);
   const graded = chosen ?? (await labsHandedIn(engine, submissions, labs));
   if (graded.length === 0 || submissions.length === 0) {
     const entries = wanted.map(({ entry }) => entry).join(' or ');
@@ -72,7 +73,7 @@ async function labsHandedIn(
   return labs.filter((lab) => found.has(lab));
 }
 
-/** Lists the labs that nobody has begun. */
+/** Lists the labs that no student has begun. */
 export async function labsWithoutWork(
   engine: Pick<Engine, 'readSubmission'>,
   { submissions, labs }: ClassList,

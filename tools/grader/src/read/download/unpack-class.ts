@@ -12,7 +12,7 @@ import { CLASS_ZIP_LIMITS, filenameDecoder, filesIn } from './class-archive.ts';
 /** Ends the name of the folder beside a class's zip. It has a subfolder for each download with that name. */
 export const UNPACKED = '.unpacked';
 
-const IN_UNPACKED = /^(?<folder>(?<zip>.+\.zip)\.unpacked[\\/][0-9a-f]+)(?:[\\/]|$)/is;
+const IN_UNPACKED = /^(?<folder>(?<zip>.+\.zip)\.unpacked[\\/](?<id>[0-9a-f]+))(?:[\\/]|$)/is;
 
 /** About this much is unpacked into memory at once. */
 const BATCH_BYTES = 64 << 20;
@@ -76,6 +76,11 @@ function batchesOf(files: readonly UnzipFileInfo[]): Set<string>[] {
 /** Returns the zip that a path was unpacked from, if any. */
 export function zipOf(path: string): string | undefined {
   return IN_UNPACKED.exec(path)?.groups?.['zip'];
+}
+
+/** Returns the digest of that zip. */
+export function downloadIdOf(path: string): string | undefined {
+  return IN_UNPACKED.exec(path)?.groups?.['id'];
 }
 
 /** Names the folders with the unpacked submissions, because a hold may ask the teacher to rename or delete a file. */

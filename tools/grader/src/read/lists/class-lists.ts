@@ -126,7 +126,7 @@ function isSupplement(table: Table, first: Table | undefined): boolean {
   return !isExport && titles(headers) !== titles(first?.headers);
 }
 
-/** A typed time, extension or group adds nobody. Its line must fit a submission, or else the grader stops. */
+/** A typed time, extension or group adds no student. Its line must fit a submission, or else the grader stops. */
 function noteOnAdded(file: string, unknown: Roster, isTyped: boolean): string[] {
   const lines = unknown.filter((one) => !isTyped || !isException(one));
   if (lines.length === 0) return [];
@@ -180,10 +180,12 @@ function compare(file: string, roster: Roster, list: Roster): string[] {
     const [before, now] = [extensions.get(own) ?? extensionOf(own), extensionOf(line)];
     if (now === undefined) continue;
     extensions.set(own, now);
-    if (before === undefined || before === now) continue;
-    const isAdded = (own.extendedTo === undefined) !== (line.extendedTo === undefined);
-    const outcome = isAdded ? 'The days are added to the date.' : 'The later line counts.';
-    notes.push(`${line.place}: ${own.id} has two extensions (${before}, then ${now}). ${outcome}`);
+    // A date and a number of days replace nothing. If that matters, the grade is held.
+    const isSameKind = (own.extendedTo === undefined) === (line.extendedTo === undefined);
+    if (before === undefined || before === now || !isSameKind) continue;
+    notes.push(
+      `${line.place}: ${own.id} has two extensions (${before}, then ${now}). The later line counts.`,
+    );
   }
   return notes;
 }

@@ -1,6 +1,4 @@
 import { endsBeforeDue, type LatePolicy } from '../../time/late.ts';
-import { parseExtension } from '../../time/moments.ts';
-import { DAY_MS } from '../../time/zones.ts';
 import { extensionOf, type Roster } from './roster.ts';
 
 /**
@@ -25,7 +23,6 @@ export function doubtsOnDeadlines(roster: Roster, policies: readonly LatePolicy[
     policies.map(({ penaltyPerDay }) => penaltyPerDay).filter((one) => one > 0 && one < 1),
   );
   return [
-    ...doubtOnZone(roster, policies),
     ...[...fractions].map(
       (one) =>
         `penaltyPerDay is in percent, so a late day costs only ${one} % of the points. For ten percent, write 10. ` +
@@ -44,31 +41,5 @@ export function doubtsOnDeadlines(roster: Roster, policies: readonly LatePolicy[
           `${place}: the section "${section}" is due before the class (${extendedTo}). Correct the line, or set ` +
           `"due" in grading.yaml to the earliest section's date.`,
       ),
-  ];
-}
-
-/** Two time zones differ by at least this much, and by less than a day. */
-const LEAST_SHIFT_MS = 14 * 60_000;
-
-/** Fewer students may well share an extension. */
-const LEAST_STUDENTS = 3;
-
-/**
- * A platform writes its list in the zone of whoever downloads it. If most of the class has a due date that is some
- * hours away from ours, that shift would pass for an extension, and every listed time has it too.
- */
-function doubtOnZone(roster: Roster, policies: readonly LatePolicy[]): string[] {
-  const listed = roster.filter(({ status }) => status !== undefined);
-  const byDate = Map.groupBy(listed, ({ extendedTo }) => extendedTo ?? '');
-  const [date = '', most = []] = byDate.entries().find(([, all]) => all.length * 2 > listed.length) ?? [];
-  const shifts = policies.map((policy) =>
-    Math.abs((parseExtension(date, policy) ?? Infinity) - policy.dueMs),
-  );
-  const shiftMs = Math.min(...shifts);
-  if (most.length < LEAST_STUDENTS || shiftMs < LEAST_SHIFT_MS || shiftMs > DAY_MS - LEAST_SHIFT_MS)
-    return [];
-  return [
-    `The class list's due date (${date}) is some hours away from the one in grading.yaml. Set the time zone in ` +
-      `your profile on the platform to the course's, and download the list again. Otherwise, correct "due".`,
   ];
 }

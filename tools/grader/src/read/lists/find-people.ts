@@ -14,7 +14,7 @@ export type PersonFinder = (person: KnownPerson) => RosterEntry | undefined;
 
 /**
  * Returns a function that finds a person by id or email, or else by name. A name doesn't count if its entry has
- * another id of the same kind, or if the entry fits somebody else too.
+ * another id of the same kind, or if the entry fits another student too.
  *
  * @param people the whole class. Together they show whether the two lists' ids can be compared.
  */
@@ -62,7 +62,7 @@ export function hasName({ keys }: RosterEntry, { name }: Person): boolean {
   return name !== undefined && keys.has(plainKey(name));
 }
 
-/** An alias may equal somebody else's id of another kind, or belong to a teammate. So the name must agree too. */
+/** An alias may equal a classmate's id of another kind, or belong to a teammate. So the name must agree too. */
 function findByAlias(roster: Roster, person: KnownPerson, isLoginAt: LoginDomains): RosterEntry | undefined {
   const isConfirmed = (entry: RosterEntry): boolean =>
     comparableIds(person, entry).ours.some((id) => entry.keys.has(id)) ||
@@ -85,7 +85,7 @@ function loginDomains(roster: Roster, people: readonly KnownPerson[]): LoginDoma
   return (domain, person) => {
     const others = votes.filter(({ id }) => id !== person.id);
     const ofDomain = others.filter((vote) => vote.domain === domain);
-    // A domain that nobody else has is a private address.
+    // A domain that no other student has is a private address.
     if (ofDomain.length === 0) return others.length === 0;
     return ofDomain.filter(({ agrees }) => agrees).length * 2 >= ofDomain.length;
   };

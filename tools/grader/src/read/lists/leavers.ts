@@ -1,4 +1,4 @@
-/* A line for somebody outside the class is usually mistyped. But if the term's results know them, they have left. */
+/* An id from outside the class is usually mistyped. But if the term's results have it, the student has left. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SubmissionResult } from '../../formats/results.ts';
@@ -12,7 +12,7 @@ import { foldersOf, resultsIn, studentsOf } from './term-days.ts';
 /** The students who have left the class, and whom the teacher's lists or settings still name. */
 export interface Leavers {
   readonly all: Roster;
-  /** Those without a submission. Their lines count for nobody. The others are graded as before. */
+  /** The leavers without a submission. Their lines have no effect. The others are graded as before. */
   readonly gone: Roster;
 }
 
@@ -28,7 +28,7 @@ export interface LeaversInput {
 }
 
 /**
- * Looks up the names that fit nobody in the class in the term's results.
+ * Looks up the names that fit no student of the class in the term's results.
  *
  * @param names every student whom a list or a setting names.
  */
@@ -67,9 +67,9 @@ function keysOf({ id, name = id, email = id }: Person): string[] {
   return [id, name, email].map(plainKey);
 }
 
-function entryOf(student: Person, { students = [], aliases = [] }: SubmissionResult): RosterEntry {
+function entryOf(student: Person, { name, students = [], aliases = [] }: SubmissionResult): RosterEntry {
   // A group's row has the aliases of all members, and of the group itself.
-  const own = students.length === 1 ? aliases : [];
+  const own = students.length === 1 ? [plainKey(name), ...aliases] : [];
   return { ...student, keys: new Set([...keysOf(student), ...own]), rows: [], onlyIn: 'supplement' };
 }
 

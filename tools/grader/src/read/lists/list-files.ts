@@ -20,7 +20,7 @@ export interface ListFile {
   readonly table: Table | undefined;
   /** Who names it, if the settings are a term's. */
   readonly namedBy: 'term' | 'assignment' | undefined;
-  /** False for the list of groups, which adds nobody to the class. */
+  /** False for the list of groups, which adds no student to the class. */
   readonly isClass: boolean;
 }
 

@@ -48,7 +48,7 @@ export function parseSections(file: string, table: Table, columns: RosterColumns
 }
 
 /**
- * Gives each student the due dates of their sections, and describes the sections that nobody is in.
+ * Gives each student the due dates of their sections, and describes the sections without students.
  *
  * @param all the lines of all lists. A later line replaces an earlier one for the same section.
  */

@@ -82,7 +82,7 @@ export function meantColumns(table: Table, known: readonly string[], isForGrader
     .filter((title) => headerFor([title], skipped) === undefined && isMeant(title));
 }
 
-/** Lists the columns that a platform wrote, apart from those that may hold groups. */
+/** Lists the columns that a platform wrote, unless they may hold groups. */
 function platformsOwn(table: Table): string[] {
   const { headers } = table;
   const scores = headers.filter((header) => GRADEBOOK_COLUMNS.some((form) => form.test(header)));

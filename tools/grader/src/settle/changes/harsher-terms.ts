@@ -1,4 +1,4 @@
-/* Tells the changes of terms that only help students from those that may cost points. */
+/* Decides whether a change of terms only helps students, or may cost points. */
 import { compareTerms, type Terms, type TermsDifference } from '../../formats/terms.ts';
 import type { Results } from '../../formats/results.ts';
 import { dueInText } from '../../time/late.ts';
