@@ -4,12 +4,14 @@ import { readClassLists } from '../src/read/lists/class-lists.ts';
 import { exportResults, gradingSchema } from '../src/index.ts';
 import { parseResults } from '../src/migrations/results.ts';
 import { groupHeld, howToSettle } from '../src/settle/held.ts';
+import { hasOnlyNewAcceptances, listDigests } from '../src/terms.ts';
 import {
   config,
   downloadEarly,
   grade,
   ofBo,
   onCanvas,
+  overrides,
   remove,
   roster,
   set,
@@ -17,6 +19,7 @@ import {
   toy,
   useNewClass,
 } from './held-class.ts';
+import { makeToyGrading, rowOf, TOY } from './helpers.ts';
 
 useNewClass();
 
@@ -151,4 +154,14 @@ test('a teacher who may have to override a total is told how', async () => {
 test("a list of times that doesn't exist yet stops the grading, and the message has its header", async () => {
   remove('times.csv');
   await expect(grade()).rejects.toThrow(/There is no file .*times\.csv\. .*"id,handed in,extra days"/);
+});
+
+test('an export can tell a new line under accept from a new override', async () => {
+  const now = (): ReturnType<typeof makeToyGrading> => makeToyGrading([TOY], config, toy.folder);
+  const bo = rowOf(await grade(), 'bo');
+  const row = { ...bo, lists: listDigests(bo, await now()) };
+  set({ accept: { missing: ['bo'] } });
+  expect(hasOnlyNewAcceptances(row, await now())).toBe(true);
+  overrides('bo,total,3,oral exam');
+  expect(hasOnlyNewAcceptances(row, await now())).toBe(false);
 });

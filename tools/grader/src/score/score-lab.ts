@@ -104,6 +104,7 @@ function planOf({ lab, suites }: Loaded, options: ScoringOptions): LabPlan {
 function gradingOf(plan: LabPlan, { credit, untilDecided = false, limits = {} }: ScoringOptions): Grading {
   return {
     plans: [plan],
+    nowMs: Date.now(),
     terms: {},
     credit,
     seeds: 1,
