@@ -173,3 +173,15 @@ describe('AGENTS.md', () => {
     expect([writes.has(path), deleted]).toEqual([false, [path]]);
   });
 });
+
+test.each([
+  ['before-deadline', 'your last commit before the deadline'],
+  ['{ tag: week1 }', 'the commit with the tag week1'],
+])('the handout says which commit counts with "commit: %s"', async (commit, rule) => {
+  const assignments = `assignments: { week1: { lab: raft, due: 2027-03-01 12:00 UTC, commit: ${commit} } }`;
+  const folder = makeFolder({ 'grading.yaml': `version: lockstep-grading/1\n${assignments}` });
+  const labs = [findLab(all, 'raft')];
+  const terms = await termsOf(readGradingConfig(join(folder, 'grading.yaml')), labs);
+  const texts = courseTexts(labs, terms, handoutsOf(labs, { own: labs, below: [] }, terms), new Map());
+  expect(unmarked(texts.get('labs/raft/README.md') ?? '')).toContain(rule);
+});
