@@ -1,4 +1,4 @@
-/* A class on Moodle, for tests that grade it several times. Its files have the form that Moodle 5.1 wrote in a trial. */
+/* A class on Moodle, for tests that grade it several times. Its files have Moodle 5.1's form. */
 import { zipSync, strToU8 } from 'fflate';
 import { rmSync } from 'node:fs';
 import { findSubmissions, type GradingConfig, type SubmissionResult } from '../src/index.ts';

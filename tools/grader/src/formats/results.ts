@@ -8,6 +8,7 @@ import {
 import { doubtSchema, explanationSchema, phraseSchema, type Failure } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
 import { commitRuleSchema, commitSchema } from './commit.ts';
+import { coverageSchema } from './coverage.ts';
 import { holdSchema } from './holds.ts';
 import { recordedTermsSchema } from './terms.ts';
 
@@ -331,33 +332,6 @@ const submission = score.extend({
     .describe('Digests of what the lists said about these students. Present if there was a `grading.yaml`.'),
 });
 
-const coverage = z.strictObject({
-  lab: z.string(),
-  compared: z.array(z.string()).describe('The submissions whose code was compared, at least in part.'),
-  known: z.array(z.string()).describe('The other solutions that they were compared with.'),
-  givenPercent: z.int().describe("How much of the class's code was left out because students were given it."),
-  commonPercent: z.int().describe('How much of it was left out between classmates because it is common.'),
-  gaps: z
-    .array(
-      z.strictObject({
-        reason: z.enum([
-          'not-selected',
-          'missing',
-          'unreadable',
-          'not-stored',
-          'given',
-          'too-short',
-          'too-complex',
-          'common',
-          'alone',
-          'known-unusable',
-        ]),
-        names: z.array(z.string()).describe('Submissions, or for `known-unusable` solutions under `with`.'),
-      }),
-    )
-    .describe("What wasn't compared, or only in part. The report explains each reason."),
-});
-
 /** Only other programs read this. */
 const releaseNumber = z
   .int()
@@ -427,7 +401,7 @@ export const resultsSchema = z.strictObject({
   ),
   submissions: z.array(submission).describe('Sorted by name.'),
   similarity: z
-    .array(coverage)
+    .array(coverageSchema)
     .exactOptional()
     .describe('What the search for similar code covered in each lab. Only the report has the matches.'),
 });
@@ -439,7 +413,7 @@ export type SubmissionResult = z.infer<typeof submission>;
 /** One submission's scores in one lab. */
 export type LabResult = z.infer<typeof labResult>;
 /** What the search for similar code covered in one lab. */
-export type Coverage = z.infer<typeof coverage>;
+export type Coverage = z.infer<typeof coverageSchema>;
 /** The score of one item that a person grades. */
 export type ManualResult = z.infer<typeof manualResult>;
 /** One test's score. */

@@ -3,7 +3,7 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import { BadGrading } from '../formats/bad-grading.ts';
 import type { Grading } from '../read/grading.ts';
 
-/** Runs the hidden tests on the references. Throws {@link BadGrading} if one fails, because no student could pass it. */
+/** Runs the hidden tests on the references. Throws {@link BadGrading} if one fails, because it would be unfair. */
 export async function checkHiddenTests(
   engine: Engine,
   labs: readonly LabInfo[],
