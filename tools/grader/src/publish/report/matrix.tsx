@@ -32,12 +32,7 @@ export function Matrix({ results, lab }: { readonly results: Results; readonly l
             ))}
           </tr>
           <tr>
-            <th class="student" scope="col" aria-sort="ascending">
-              <button type="button">{say('Submission')}</button>
-            </th>
-            <th class="total" scope="col" aria-sort="none">
-              <button type="button">{say('Points')}</button>
-            </th>
+            <SortableHeaders />
             {lab.tests.map((test, i) => (
               <th
                 class={`test ${startsPart(lab, i) ? 'first' : ''}`}
@@ -73,6 +68,20 @@ export function Matrix({ results, lab }: { readonly results: Results; readonly l
         </tfoot>
       </table>
     </div>
+  );
+}
+
+/** The headers of a table's first two columns. A click on either sorts the rows. */
+export function SortableHeaders(): VNode {
+  return (
+    <>
+      <th class="student" scope="col" aria-sort="ascending">
+        <button type="button">{say('Submission')}</button>
+      </th>
+      <th class="total" scope="col" aria-sort="none">
+        <button type="button">{say('Points')}</button>
+      </th>
+    </>
   );
 }
 

@@ -3,7 +3,7 @@ import { adjustmentsOfTotal, formatArithmetic } from '../../settle/arithmetic.ts
 import { hasScore } from '../../score/has-score.ts';
 import type { Results, SubmissionResult } from '../../formats/results.ts';
 import { formatPoints, say } from './language.ts';
-import { StudentName } from './matrix.tsx';
+import { SortableHeaders, StudentName } from './matrix.tsx';
 
 /** The final points of a class with several labs. Lateness and an override of the total show only here. */
 export function Totals({ results: { labs, submissions } }: { readonly results: Results }): VNode {
@@ -12,12 +12,7 @@ export function Totals({ results: { labs, submissions } }: { readonly results: R
       <table class="matrix">
         <thead>
           <tr>
-            <th class="student" scope="col" aria-sort="ascending">
-              <button type="button">{say('Submission')}</button>
-            </th>
-            <th class="total" scope="col" aria-sort="none">
-              <button type="button">{say('Points')}</button>
-            </th>
+            <SortableHeaders />
             {labs.map(({ id }, i) => (
               <th class={`of-lab ${i === 0 ? 'first' : ''}`} scope="col">
                 {id}
