@@ -22,7 +22,7 @@ async function exported(
   const roster = join(folder, 'gradebook.csv');
   await exportCommand({ ...io, err: (line) => void told.push(line) }, format, {
     from: folder,
-    ...('gradebook.csv' in files ? { roster, outOf: 40, asGraded: true } : {}),
+    ...('gradebook.csv' in files ? { roster, outOf: 40, asGraded: true, deductedBy: 'lockstep' } : {}),
   });
   return { out: said.join('\n'), err: told.join('\n') };
 }
@@ -66,6 +66,7 @@ test('an export is private, and remembers what it wrote', async () => {
       outOf: 40,
       overwrite,
       asGraded: true as const,
+      deductedBy: 'lockstep' as const,
     };
     await exportCommand({ ...quietIo().io, err: (line) => void told.push(line) }, 'canvas', options);
     return `${readFileSync(options.to, 'utf8')}${told.join('\n')}`;
@@ -74,6 +75,18 @@ test('an export is private, and remembers what it wrote', async () => {
   expect(statSync(join(cwd, 'to.csv')).mode & 0o777).toBe(0o600);
   expect(await fill('40')).toMatch(/Raft \(7\)\nThe points.*somebody changed them after an export: Omar/s);
   expect(await fill('40', 'okhan')).toContain('okhan,A,36');
+});
+
+test('--as-graded sends penalized points to Canvas only with --deducted-by', async () => {
+  const cwd = makeFolder({
+    'results.json': readFileSync(join(SAMPLE, 'results.json'), 'utf8'),
+    'book.csv': 'Student,ID,SIS Login ID,Section,Raft (7)\nOmar,2,okhan,A,',
+  });
+  const command = 'results export canvas --from . --roster book.csv --out-of 40 --as-graded'.split(' ');
+  const { out, err } = await lockstep(command, { cwd });
+  expect(out).not.toContain('okhan');
+  expect(err).toMatch(/may deduct for lateness again: Omar.*--deducted-by lockstep/s);
+  expect((await lockstep([...command, '--deducted-by', 'lockstep'], { cwd })).out).toContain('okhan,A,36');
 });
 
 describe('--to', () => {

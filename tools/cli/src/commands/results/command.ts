@@ -1,4 +1,4 @@
-import { InvalidArgumentError, type Command } from 'commander';
+import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { Io } from '../../terminal/io.ts';
 import { collect, parseCount } from '../../terminal/options.ts';
 import type { AnswerOptions } from './answer.ts';
@@ -37,6 +37,11 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
       collect,
     )
     .option('--as-graded', 'export the stored points, with any late penalty, whatever the settings say today')
+    .addOption(
+      new Option('--deducted-by <who>', "confirm that the platform's own late penalty is off").choices([
+        'lockstep',
+      ]),
+    )
     .option('--encoding <name>', "the gradebook's encoding, if it isn't UTF-8")
     .action(async (format: string | undefined, options: ExportOptions) => {
       const { exportCommand } = await import('./export.ts');

@@ -44,7 +44,7 @@ export class ExportFile {
     writeOutput(this.path, content, { isPrivate: true });
   }
 
-  /** Removes the file if it's an earlier export that nobody has edited. Returns whether it did. */
+  /** Removes the file if it's an earlier export, and unedited. Returns whether it did. */
   removeEarlier(): boolean {
     if (!this.#isOurs()) return false;
     try {

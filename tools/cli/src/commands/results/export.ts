@@ -37,6 +37,7 @@ export interface ExportOptions {
   readonly overwrite?: readonly string[];
   readonly encoding?: string;
   readonly asGraded?: true;
+  readonly deductedBy?: 'lockstep';
 }
 
 const MOST_NAMES = 8;
@@ -154,7 +155,8 @@ async function make(
         ? {}
         : {
             roster,
-            ...(isAsGraded ? { hasDeductor: true } : listSettingsOf(folder)),
+            ...(isAsGraded ? {} : listSettingsOf(folder)),
+            ...(options.deductedBy !== undefined && { hasDeductor: true }),
             history: readExportHistory(folder.path),
           }),
       ...(overwrite === undefined ? {} : { overwrite }),

@@ -56,7 +56,7 @@ export interface Work {
 export interface Finding {
   readonly removal: Removal;
   readonly failure: Failure;
-  /** How many tests pass without the statement, of those that were tried. */
+  /** How many of the tried tests pass without the statement. */
   readonly passed: number;
   readonly tried: number;
 }
