@@ -21,7 +21,8 @@ const GRADEBOOKS = {
   },
   moodle: {
     header: 'ID,Name,Status,Bewertung,Bestwertung,Änderbar,Zuletzt geändert (Bewertung)',
-    lineOf: (id: number, cell: string) => `Participant ${id},S${id},Abgegeben,${cell},15,Ja,-`,
+    lineOf: (id: number, cell: string) =>
+      `Participant ${id},S${id},Abgegeben,${cell},15,Ja,${gradedAt[id - 1] ?? '-'}`,
   },
   blackboard: {
     header: 'Last Name,Username,Student ID,Toy [Total Pts: 15 Score] |7',
@@ -37,12 +38,15 @@ let toy: ToyClass;
 let graded: Results;
 let platform: keyof typeof GRADEBOOKS;
 let downloads = 0;
+/** When each student's grade or feedback last changed on Moodle. */
+let gradedAt: readonly string[];
 /** What the last export told the teacher. */
 let said = '';
 
 beforeEach(async () => {
   toy = new ToyClass('1', '2', '3');
   platform = 'canvas';
+  gradedAt = [];
   ({ results: graded } = await toy.grade());
 });
 afterEach(() => void vi.useRealTimers());
@@ -54,7 +58,7 @@ function download(...cells: Cells): void {
   utimesSync(toy.write('book.csv', [header, ...lines].join('\n')), 0, ++downloads);
 }
 
-/** Exports these points, and returns those that the file has. */
+/** Exports these points, and returns the file's cells. */
 function exported(points: readonly (number | undefined)[], ...overwrite: string[]): Cells {
   const holds = [{ reason: 'no-time' as const, text: 'The time is unknown.', advice: 'Add it.' }];
   const submissions = graded.submissions.map((row, i) => {
@@ -240,15 +244,72 @@ describe('a cell without points', () => {
   });
 });
 
-test("the platform's own deduction is no reason to send the same points again, or to blame somebody", () => {
-  const latePolicy = 'dueMs 0, zone UTC, deductedBy platform';
-  graded = { ...graded, labs: graded.labs.map((lab) => ({ ...lab, latePolicy })) };
-  download();
-  exported([10, 10, 10]);
-  download(9, 9, 10);
-  expect(exported([10, 12, 10])).toEqual([_, _, _]);
-  expect(said).toMatch(/late penalty or a person lowered them after an export: S2 \([^)]*\)\./);
-  expect(said).not.toContain('S1');
+describe('a row on Moodle that still has what it had before our export', () => {
+  /** Downloads the worksheet, whose rows last changed at these times of the export's day. */
+  function downloadAt(times: readonly string[], ...cells: Cells): void {
+    gradedAt = times.map((time) => `2026-10-06 ${time}`);
+    download(...cells);
+  }
+
+  beforeEach(() => {
+    platform = 'moodle';
+    graded = { ...graded, labs: graded.labs.map((lab) => ({ ...lab, latePolicy: 'dueMs 0, zone UTC' })) };
+    vi.setSystemTime('2026-10-06T12:00:00Z');
+    download();
+    exported([10, 10, 10]);
+  });
+
+  test.each([
+    ['is sent again if a comment made the import skip it', '13:30', 10],
+    ['is sent again if that comment came in the minute of the import', '14:00', 10],
+    ['is left alone if a person cleared it after the import', '14:01', _],
+  ])('%s', (_about, time, points) => {
+    downloadAt([time, '14:00', '16:00'], _, 10, 10);
+    expect(exported([10, 10, 10])).toEqual([points, _, _]);
+  });
+
+  test.each([
+    ['is sent again if it was the only change, and got a comment meanwhile', '12:05', 8],
+    ['is left alone if it was the only change, and a person may have undone it', '15:00', _],
+  ])('%s', (_about, time, points) => {
+    downloadAt(['11:00', '11:00', '11:00'], 10, 10, 10);
+    exported([8, 10, 10]);
+    downloadAt([time, '11:00', '11:00'], 10, 10, 10);
+    expect(exported([8, 10, 10])).toEqual([points, _, _]);
+  });
+
+  test("isn't confused with a row that a colleague graded before the import", () => {
+    downloadAt(['13:30', '14:00', '14:00'], 7, 10, 10);
+    expect(exported([10, 10, 10])).toEqual([_, _, _]);
+  });
+});
+
+describe('a grade that was lowered after an export', () => {
+  function lower(deductor: string): Cells {
+    const latePolicy = `dueMs 0, zone UTC, deductedBy ${deductor}`;
+    graded = { ...graded, labs: graded.labs.map((lab) => ({ ...lab, latePolicy })) };
+    download();
+    exported([10, 10, 10]);
+    download(9, 9, 11);
+    return exported([10, 12, 10]);
+  }
+
+  test("may be Canvas's own deduction, so it's named only if our points have changed", () => {
+    expect(lower('platform')).toEqual([_, _, _]);
+    expect(said).toMatch(/late penalty or a person lowered them after an export: S2 \([^)]*\)\./);
+    expect(said).toMatch(/changed them after an export: S3 \([^)]*\)\./);
+    expect(said).not.toContain('S1');
+    expect(exported([10, 12, 10], '2')).toEqual([_, 12, _]);
+  });
+
+  test.each([
+    ['moodle', 'platform', 'its worksheet has the points before the penalty'],
+    ['canvas', 'lockstep', 'its penalty is off'],
+  ] as const)("is a person's change on %s with deductedBy %s, because %s", (name, deductor, _why) => {
+    platform = name;
+    expect(lower(deductor)).toEqual([_, _, _]);
+    expect(said).toMatch(/changed them after an export: S1 .*, S2 .*, S3 /);
+  });
 });
 
 test('an export says which held students still have points from an earlier one', () => {

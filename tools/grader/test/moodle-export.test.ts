@@ -1,4 +1,3 @@
-import { utimesSync } from 'node:fs';
 import { assert, beforeEach, describe, expect, test } from 'vitest';
 import { exportResults, ResultsFolder, type ExportInput, type Results } from '../src/index.ts';
 import { textsInZip, ToyClass } from './helpers.ts';
@@ -17,7 +16,6 @@ function filled(maximum: string, gradedAt = '-', more: Partial<ExportInput> = {}
   );
   const header = '識別子,フルネーム,ステータス,評点,最大評点,変更可能,提出,評定,コメント';
   const roster = toy.write('sheet.csv', [header, ...lines].join('\n'));
-  utimesSync(roster, 0, new Date('2026-10-07T08:00:00Z'));
   return /Ana Lima,提出済み,(.*)/.exec(
     String(exportResults('moodle', { results, roster, env: {}, ...more }).content),
   )?.[1];
@@ -29,22 +27,39 @@ describe("Moodle's worksheet, in any language,", () => {
   });
 
   test.each([
-    'Tuesday, 6 October 2026, 9:15 AM',
-    '2026年10月6日 星期二 21:51',
-    'الثلاثاء، 6 أكتوبر 2026، 9:15 ص',
-  ])('gets the time of the download, with its zone, in place of "%s"', (own) => {
-    expect(filled('15', own)).toBe('15,15,はい,-,2026-10-07 08:00:00 UTC');
+    ['Tuesday, 6 October 2026, 9:15 AM', 'America/New_York', '2026-10-06 13:15:00 UTC'],
+    ['Dienstag, 6. Oktober 2026, 09:15', 'Europe/Berlin', '2026-10-06 07:15:00 UTC'],
+    ['2026年10月6日 星期二 21:51', 'Asia/Shanghai', '2026-10-06 13:51:00 UTC'],
+  ])('keeps the time "%s" of a course in %s, whenever the file was saved', (own, zone, sent) => {
+    const labs = results.labs.map((lab) => ({ ...lab, latePolicy: `dueMs 0, zone ${zone}` }));
+    expect(filled('15', own, { results: { ...results, labs } })).toBe(`15,15,はい,-,${sent}`);
   });
 
-  test.each([
-    ['Yes', 'No'],
-    ['はい', 'いいえ'],
-  ])('gets no row that Moodle would skip as locked, with "%s" and "%s"', (yes, no) => {
-    const lines = [`P 101,Ana Lima,Ok,,15,${no},-`, `P 102,Bo Berg,Ok,,15,${yes},-`];
-    const roster = toy.write('sheet.csv', ['a,b,c,d,e,f,g', ...lines].join('\n'));
+  /** Exports into a worksheet with these cells under "Grade can be changed" and "Last modified (grade)". */
+  function exportWith(ofAna: string, ofBo: string): { content: unknown; said: string } {
+    const lines = ['a,b,c,d,e,f,g', `P 101,Ana Lima,Ok,,15,${ofAna}`, `P 102,Bo Berg,Ok,,15,${ofBo}`];
+    const roster = toy.write('sheet.csv', lines.join('\n'));
     const { content, notes } = exportResults('moodle', { results, roster, overwrite: ['all'], env: {} });
-    expect(content).toBe(`a,b,c,d,e,f,g\nP 102,Bo Berg,Ok,15,15,${yes},-\n`);
-    expect(notes.join('\n')).toContain('locked or overridden in Moodle: Ana Lima');
+    return { content, said: notes.join('\n') };
+  }
+
+  test("gets no row whose time can't be read", () => {
+    const { content, said } = exportWith('Yes,"الثلاثاء، 6 أكتوبر 2026، 9:15 ص"', 'Yes,-');
+    expect(content).toBe('a,b,c,d,e,f,g\nP 102,Bo Berg,Ok,15,15,Yes,-\n');
+    expect(said).toMatch(/can't be read: Ana Lima.*\nSwitch Moodle to English/);
+  });
+
+  test('gets no row that it calls locked in English', () => {
+    const { content, said } = exportWith('No,-', 'Yes,-');
+    expect(content).toBe('a,b,c,d,e,f,g\nP 102,Bo Berg,Ok,15,15,Yes,-\n');
+    expect(said).toContain('locked or overridden in Moodle: Ana Lima');
+  });
+
+  test('leaves locks to Moodle in another language, and the export quotes who differs', () => {
+    const { content, said } = exportWith('Hapana,-', 'Ndiyo,-');
+    expect(content).toMatch(/Ana Lima,Ok,15.*\n.*Bo Berg,Ok,15/);
+    expect(said).toContain('says "Hapana" for Ana Lima (P 101), and "Ndiyo" for the others');
+    expect(exportWith('Ndiyo,-', 'Ndiyo,-').said).not.toContain('Ndiyo');
   });
 
   test('is refused if it has a scale', () => {

@@ -24,7 +24,7 @@ const FORMATS: readonly Format[] = (['names', 'changedNames'] as const).flatMap(
 );
 
 /**
- * Parses the names in a folder and skips those that no platform made. If the folder mixes exports of several
+ * Parses the names in a folder and skips each name that no platform made. If the folder mixes exports of several
  * platforms, each name is parsed on its own.
  */
 export function readExportNames(names: readonly string[]): ReadonlyMap<string, ExportName> {

@@ -12,7 +12,7 @@ export function isFromMoodle({ submissions }: Results): boolean {
   return submissions.some((row) => uploadOf(row) !== undefined);
 }
 
-/** Returns a name under which Moodle gives a file to this row's students and to nobody else, if there is one. */
+/** Returns a name under which Moodle gives a file only to this row's students, if there is one. */
 export function moodleNameOf(row: SubmissionResult, { submissions }: Results): string | undefined {
   // The default group's upload has no number.
   if (row.exportName !== undefined) return /^\d+$/.test(uploadOf(row)?.id ?? '') ? row.exportName : undefined;

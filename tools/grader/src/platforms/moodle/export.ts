@@ -1,19 +1,23 @@
 import { tokensOf } from '@lockstep/runs';
 import { stringify } from 'csv-stringify/sync';
-import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { headerFor } from '../../read/lists/roster-columns.ts';
 import { BadGrading } from '../../formats/bad-grading.ts';
-import { isLocked, participantNumber, worksheetLayout, type WorksheetLayout } from './worksheet.ts';
-import type { TableRow } from '../../formats/tables.ts';
+import { GradeTimes } from './export-times.ts';
+import { participantNumber, worksheetLayout, type WorksheetLayout } from './worksheet.ts';
+import type { SubmissionResult } from '../../formats/results.ts';
 import { meansWork, namesLab } from '../../reconcile/column-lab.ts';
 import type { Exported, Exporter, ExportInput } from '../../publish/export/export-input.ts';
 import { fillColumn } from '../../publish/export/fill-column.ts';
 import { Gradebook, linesOf, readGradebook, type Download } from '../../publish/export/gradebook.ts';
+import { zoneOfLists } from '../../publish/export/newer-work.ts';
 
 const SKIPS_ROWS =
   'Moodle skips a row if its grade or feedback has changed since you downloaded the worksheet. If its preview ' +
   'lacks a student, download the worksheet again and repeat the export.';
+
+/** What an English worksheet says under "Grade can be changed" if a grade is locked or overridden. */
+const LOCKED = 'No';
 
 /** The format `moodle`. */
 export const moodle: Exporter = {
@@ -34,6 +38,8 @@ function fillMoodleWorksheet(input: ExportInput): Exported {
   const possible = book.amount(most, maximum);
   if (possible === 0) throw takesNoPoints(file);
   refuseOtherAssignment(book, input);
+  const zone = zoneOfLists(input.results);
+  const times = new GradeTimes(table.rows, gradedAt, zone);
   const { rows, ...filled } = fillColumn(input, book, {
     header: grade,
     // A worksheet has one assignment, and its ids are unique to that assignment.
@@ -45,14 +51,39 @@ function fillMoodleWorksheet(input: ExportInput): Exported {
     decimals: decimalsIn([most, ...table.rows.map((row) => row[grade] ?? '')]),
     isCapped: true,
     canDeduct: true,
-    isLocked: (row) => isLocked(row[changeable] ?? ''),
+    modifiedAt: (row) => times.msOf(row),
+    whySkipped(row) {
+      if (row[changeable] === LOCKED) return 'locked';
+      return times.isUnreadable(row) ? 'unreadable-time' : undefined;
+    },
   });
   // The worksheet has only a comment's plain text, and importing that would replace the formatted comment.
   const isSent = (header: string): boolean => !comments.includes(header);
   const titles = table.titles.filter((_, i) => isSent(table.headers[i] ?? ''));
-  const dated = rows.map((row) => withDownloadTime(row, gradedAt, file));
+  const dated = rows.map((row) => times.inUtc(row));
   const lines = [titles, ...linesOf(table.headers.filter(isSent), dated).slice(1)];
-  return { ...filled, notes: [...filled.notes, SKIPS_ROWS], content: stringify(lines) };
+  const notes = [...filled.notes, ...notesOnLocks(book, changeable), SKIPS_ROWS];
+  if (rows.some((row) => times.msOf(row) !== undefined))
+    notes.push(
+      `The export reads the worksheet's times in ${zone}. Your Moodle profile must have that time zone.`,
+    );
+  return { ...filled, notes, content: stringify(lines) };
+}
+
+/**
+ * In another language, we can't tell "Yes" from "No". Sending every row is safe, because Moodle itself skips a locked
+ * grade. The teacher can read the two words, so we quote them.
+ */
+function notesOnLocks({ roster, table }: Gradebook, changeable: string): string[] {
+  const byWord = Map.groupBy(roster, ({ rows: [first = 0] }) => table.rows[first]?.[changeable] ?? '');
+  const [rare, common] = [...byWord].toSorted(([, a], [, b]) => a.length - b.length);
+  if (rare === undefined || common === undefined || byWord.has(LOCKED)) return [];
+  const [word, entries] = rare;
+  const students = entries.map(({ id, name = id }) => `${name} (${id})`).join(', ');
+  return [
+    `Moodle skips a grade that is locked or overridden. The column "${changeable}" says "${word}" for ${students}, ` +
+      `and "${common[0]}" for the others.`,
+  ];
 }
 
 /** If the teacher has deleted or moved some columns, we find the others only in English. */
@@ -100,38 +131,40 @@ function decimalsIn(numbers: readonly string[]): number {
   return Math.max(...numbers.map((text) => /[.,](\d+)$/.exec(text)?.[1]?.length ?? 0));
 }
 
-/**
- * Moodle skips a row if its grade is newer than this cell. It writes the time in the teacher's language and zone, but
- * reads it in English and in the site's zone. The time of the download, in UTC, means the same to every site.
- */
-function withDownloadTime(row: TableRow, header: string, file: string): TableRow {
-  if ((row[header] ?? '-') === '-') return row;
-  const time = statSync(file).mtime.toISOString().slice(0, 19).replace('T', ' ');
-  return { ...row, [header]: `${time} UTC` };
-}
-
 /** Refuses a worksheet unless its name, its ids or the teacher's `--column` show that it's this assignment's. */
 function refuseOtherAssignment({ file, roster }: Gradebook, { results, column }: ExportInput): void {
   const { assignment: id, submissions } = results;
   if (id === undefined || column !== undefined) return;
   if (titlesIn(basename(file)).some((title) => meansWork(title, results))) return;
-  const shapeOf = (name: string): string =>
-    ` ${tokensOf(name)
-      .join(' ')
-      .replace(/\d+/g, '0')
-      .replace(/\b[a-z]\b/g, 'a')} `;
-  if (!namesLab(basename(file), { id, title: id }) && shapeOf(basename(file)).includes(shapeOf(id)))
+  const isNamed = namesLab(basename(file), { id, title: id });
+  if (!isNamed && shapeOf(basename(file)).includes(shapeOf(id)))
     throw new BadGrading(
       `${file} seems to be the worksheet of an assignment other than ${id}. To use it anyway, add --column.`,
     );
-  // Moodle numbers the students anew for each assignment, and puts those numbers into the submissions' names.
-  const numbers = roster.flatMap((entry) => participantNumber(entry.id) ?? []);
-  const isOurs = (number: string): boolean =>
-    submissions.some(({ exportName }) => exportName?.includes(`_${number}_assignsubmission`));
-  if (!numbers.some(isOurs))
+  // Moodle numbers the students anew for each assignment. Work from elsewhere may have been graded with any
+  // assignment's worksheet as its class list, so its numbers count only together with the file's name.
+  const witnesses = submissions.filter(
+    ({ exportName }) => isNamed || exportName?.includes('_assignsubmission'),
+  );
+  if (!witnesses.some((row) => roster.some(({ id: participant }) => hasParticipant(row, participant))))
     throw new BadGrading(
       `Nothing shows that ${file} is the worksheet of ${id}. If it is, name it "${id}.csv", or add --column.`,
     );
+}
+
+/** Reduces a name to its pattern, so that `Lab 3B` and `lab3a` are equal. */
+function shapeOf(name: string): string {
+  const words = tokensOf(name).join(' ');
+  return ` ${words.replace(/\d+/g, '0').replace(/\b[a-z]\b/g, 'a')} `;
+}
+
+/** True if a row was graded under a worksheet's id, such as `Participant 12`. */
+function hasParticipant({ students = [], exportName = '' }: SubmissionResult, participant: string): boolean {
+  const number = participantNumber(participant);
+  if (number === undefined) return false;
+  if (students.some(({ id }) => id === participant)) return true;
+  // A group's upload has the group's number, which may equal any participant's.
+  return students.length <= 1 && exportName.includes(`_${number}_assignsubmission`);
 }
 
 /** Lists the possible titles in `Grades-COURSE-TITLE-41.csv`. Both the course and the title may contain hyphens. */

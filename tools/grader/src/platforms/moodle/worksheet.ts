@@ -65,15 +65,6 @@ export function worksheetLayout({ headers, rows }: Table): WorksheetLayout | und
   return undefined;
 }
 
-/** Moodle's "No", in its most common languages. */
-const NO =
-  /^(?:no|non|não|nein|nee|nej|nei|nie|ne|nem|nu|ei|hayır|нет|ні|не|όχι|لا|לא|خیر|tidak|không|ไม่|否|いいえ|아니[오요])$/iu;
-
-/** True if a cell under "Grade can be changed" says that Moodle would skip the row. */
-export function isLocked(changeable: string): boolean {
-  return NO.test(changeable);
-}
-
 /** Returns the number in a worksheet's id, such as `参加者101`. */
 export function participantNumber(id: string): string | undefined {
   return /^\D+(\d+)$/.exec(id)?.[1];

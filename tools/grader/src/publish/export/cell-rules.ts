@@ -30,9 +30,13 @@ export interface Target extends Column {
   readonly canDeduct?: boolean;
   /** True if its download has the points after that penalty. */
   readonly showsDeduction?: boolean;
-  /** True for a row that the platform would skip. */
-  readonly isLocked?: (row: TableRow) => boolean;
+  /** When a row's grade or feedback last changed, if the platform says so. */
+  readonly modifiedAt?: (row: TableRow) => number | undefined;
+  /** Why the platform would skip a row, whatever points it has. */
+  readonly whySkipped?: (row: TableRow) => Skipped | undefined;
 }
+
+type Skipped = 'locked' | 'unreadable-time';
 
 /** A student's line in the gradebook, and their result. */
 export interface Cell {
@@ -42,7 +46,7 @@ export interface Cell {
 }
 
 /** A reason to leave a cell alone that `--overwrite` doesn't lift. */
-type Obstacle = 'no-number' | 'has-work' | 'newer-work' | 'above-maximum' | 'locked' | 'penalized';
+type Obstacle = 'no-number' | 'has-work' | 'newer-work' | 'above-maximum' | 'penalized' | Skipped;
 
 /** Why the cell of a settled grade is left alone. */
 export type Refusal = Exclude<CellVerdict, 'write' | 'same'> | 'late-zero' | 'lowered' | Obstacle;
@@ -90,7 +94,8 @@ export function obstacleInCell(cell: Cell, target: Target, input: ExportInput): 
 export function obstacleToImport(cell: Cell, target: Target, input: ExportInput): Obstacle | undefined {
   const { late, override } = cell.result;
   const isPenalized = late !== undefined && late.factor < 1 && late.before > 0 && override === undefined;
-  if (target.isLocked?.(cell.row) === true) return 'locked';
+  const skipped = target.whySkipped?.(cell.row);
+  if (skipped !== undefined) return skipped;
   if (target.isCapped === true && gradeFor(cell, target).points > target.possible) return 'above-maximum';
   return isPenalized && target.canDeduct === true && input.hasDeductor !== true ? 'penalized' : undefined;
 }
@@ -158,12 +163,18 @@ const LEFT_ALONE: Readonly<Record<Refusal, Wording>> = {
     reason: (students) => `Left unchanged, because the platform may deduct for lateness again: ${students}.`,
     advice:
       'If the platform\'s late penalty is off, add "deductedBy: lockstep" under `late` in grading.yaml. If it\'s on, ' +
-      'add "deductedBy: platform", and grade again. If that file is gone, add --as-graded.',
+      'add "deductedBy: platform", and grade again. With --as-graded, or if that file is gone, add ' +
+      '"--deducted-by lockstep" to the command if the penalty is off.',
   },
   locked: {
     reason: (students) =>
       `Left unchanged, because their grade is locked or overridden in Moodle: ${students}.`,
     advice: "Unlock it or clear the override in Moodle's gradebook. Then download the worksheet again.",
+  },
+  'unreadable-time': {
+    reason: (students) => `Left unchanged, because the time of their last grade can't be read: ${students}.`,
+    advice:
+      'Switch Moodle to English. Then download the worksheet again, and upload the export in English too.',
   },
   'no-number': { reason: (students) => `Left unchanged, because their cell isn't a number: ${students}.` },
   'has-work': {

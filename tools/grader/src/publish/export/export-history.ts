@@ -29,7 +29,7 @@ const cellSchema = z.strictObject({
   written: z.array(z.number()),
   /** Identifies the student's work at that time, or is `null` if there was none. */
   work: z.string().nullable().exactOptional(),
-  /** If the cell still holds `before`, that may be only because nobody imported the export. */
+  /** If the cell still holds `before`, that may be only because the export hasn't reached it. */
   isPending: z.boolean(),
 });
 
@@ -66,6 +66,8 @@ export interface DownloadedColumn {
   readonly download: string;
   /** Each student's points, or `null` for an empty cell. */
   readonly points: ReadonlyMap<string, number | null>;
+  /** When each student's grade or feedback last changed, if the platform says so. */
+  readonly modifiedMs: ReadonlyMap<string, number>;
   /** How many decimals the platform shows. */
   readonly decimals: number;
 }
@@ -82,16 +84,16 @@ export interface Grade {
  *
  * - `write`: it's empty, has our points, or has a 0 from before the student handed in.
  * - `same`: it has the right points, although the platform shows them rounded.
- * - `changed`: somebody changed it after our export.
+ * - `changed`: a person changed it after our export.
  * - `foreign`: it has points, and we never wrote any.
- * - `unclear`: our last export of it wasn't imported, or somebody undid it.
+ * - `unclear`: our last export of it wasn't imported, or a person undid it.
  */
 export type CellVerdict = 'write' | 'same' | 'changed' | 'foreign' | 'unclear';
 
 /** Exports in quick succession are attempts at one import. After this time, a file has probably been imported. */
 const ATTEMPTS_MS = 15 * 60_000;
 
-/** Decides which cells of a column an export may write, and records those that it does write. */
+/** Decides which cells of a column an export may write, and records the cells that it writes. */
 export class ColumnHistory {
   readonly #now: DownloadedColumn;
   readonly #nowMs = Date.now();
@@ -100,6 +102,8 @@ export class ColumnHistory {
   readonly #cells: Map<string, WrittenCell>;
   /** For each earlier export, how many of its changes haven't arrived. */
   readonly #waiting = new Map<number, number>();
+  /** For each earlier export, its changes that have arrived. One is enough to prove that the file was imported. */
+  readonly #arrived: ReadonlyMap<number, readonly WrittenCell[]>;
 
   constructor(history: ExportHistory, now: DownloadedColumn) {
     this.#now = now;
@@ -111,13 +115,12 @@ export class ColumnHistory {
     );
     const hasArrived = ({ student, written }: WrittenCell): boolean =>
       this.#shows(now.points.get(student), written.at(-1));
-    // One change that has arrived proves that its whole file was imported.
-    const imported = new Set(changes.filter(hasArrived).map((cell) => cell.export));
+    this.#arrived = Map.groupBy(changes.filter(hasArrived), (cell) => cell.export);
     for (const cell of changes.filter(({ student, before }) => now.points.get(student) === before))
       this.#waiting.set(cell.export, (this.#waiting.get(cell.export) ?? 0) + 1);
-    this.#cells = new Map(
-      own.map((cell) => [cell.student, { ...cell, isPending: cell.isPending && !imported.has(cell.export) }]),
-    );
+    const isPending = (cell: WrittenCell): boolean =>
+      cell.isPending && (!this.#arrived.has(cell.export) || this.#wasSkipped(cell));
+    this.#cells = new Map(own.map((cell) => [cell.student, { ...cell, isPending: isPending(cell) }]));
   }
 
   /** True if this download was already filled in a while ago. It then lacks whatever people have typed since. */
@@ -140,10 +143,11 @@ export class ColumnHistory {
     const hasNewWork = last?.work !== undefined && work !== null && work !== last.work;
     if (hasNewWork && (shown === null || (shown === 0 && last.work === null))) return 'write';
     if (last === undefined || last.written.length === 0) return shown === null ? 'write' : 'foreign';
-    // Somebody may have typed the rounded number, and we have nothing new to write.
+    // A person may have typed the rounded number, and we have nothing new to write.
     if (last.written.every((one) => one === points) && this.#shows(shown, points)) return 'same';
     if (last.written.some((one) => this.#shows(shown, one))) return 'write';
     if (shown !== last.before || !last.isPending) return 'changed';
+    if (this.#wasSkipped(last)) return 'write';
     // People undo a single change by hand, but hardly every change of an export.
     const isUnimported = last.download === this.#now.download || (this.#waiting.get(last.export) ?? 0) > 1;
     return isUnimported || shown === null ? 'write' : 'unclear';
@@ -178,15 +182,31 @@ export class ColumnHistory {
     const last = this.#cells.get(student);
     const earlier = last?.download === this.#now.download ? last.written : [];
     if (earlier.at(-1) === grade.points) return;
-    // Permission to overwrite somebody's points holds for one export.
+    // Permission to overwrite a person's points holds for one export.
     const isPending = this.verdict(student, grade) === 'write';
     this.#set(student, { written: [...earlier, grade.points], work: grade.work, isPending });
   }
 
-  /** Notes that the student has no work. If somebody else gave them a 0, it's then known to be for missing work. */
+  /** Notes that the student has no work. If their cell has a 0 that isn't ours, it's then known to be for missing work. */
   recordAbsence(student: string): void {
     if (this.#now.points.get(student) === 0 && !this.#cells.has(student))
       this.#set(student, { written: [], work: null, isPending: false });
+  }
+
+  /**
+   * True if the cell still has what it had before our export, and hasn't been touched since that file's import. So the
+   * import skipped it, as Moodle does after a new comment. A person who undid the import would have left a later time.
+   */
+  #wasSkipped(cell: WrittenCell): boolean {
+    const { points, modifiedMs } = this.#now;
+    const ownMs = modifiedMs.get(cell.student);
+    if (ownMs === undefined || points.get(cell.student) !== cell.before) return false;
+    // The import has stamped the rows that it took. If it took none, only the time of the export is known.
+    const stamps = (this.#arrived.get(cell.export) ?? []).flatMap(
+      ({ student }) => modifiedMs.get(student) ?? [],
+    );
+    const importMs = stamps.length > 0 ? Math.min(...stamps) : cell.atMs + ATTEMPTS_MS;
+    return ownMs <= importMs;
   }
 
   #set(student: string, cell: Pick<WrittenCell, 'written' | 'work' | 'isPending'>): void {

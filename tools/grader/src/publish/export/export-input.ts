@@ -29,7 +29,7 @@ export interface ExportInput {
   readonly hasDeductor?: boolean;
   /** What earlier exports wrote. Without it, an export fills in only empty cells. */
   readonly history?: ExportHistory;
-  /** The students whose points are replaced whoever wrote them, or `['all']`. */
+  /** The students whose points are replaced even if we didn't write them, or `['all']`. */
   readonly overwrite?: readonly string[];
   /** The language of the students' pages, and of the notes that quote a hold. The default is English. */
   readonly speech?: PageSpeech;

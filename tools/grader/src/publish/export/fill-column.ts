@@ -72,7 +72,7 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
     const change = { student: hasNamesake ? `${student} (${entry.id})` : student, before };
     const byHistory = verdictOn(cell, target, history, input);
     const isForced = isOverwritten(entry, byHistory);
-    // Writing the same points again could only undo what somebody has typed since the download.
+    // Writing the same points again could only undo what a person has typed since the download.
     const isSent = isForced || !history.hasAlready(entry.id, grade.points);
     const verdict =
       obstacleInCell(cell, target, input) ??
@@ -116,15 +116,19 @@ function rowOf({ table }: Gradebook, { rows: [first = 0] }: RosterEntry): TableR
 function historyOf(
   { history: earlier = [] }: ExportInput,
   book: Gradebook,
-  { key: column, header, decimals = 2 }: Target,
+  { key: column, header, decimals = 2, modifiedAt }: Target,
 ): ColumnHistory {
   const { file, roster, download } = book;
   const points = new Map<string, number | null>();
+  const modifiedMs = new Map<string, number>();
   for (const entry of roster) {
-    const shown = pointsIn(rowOf(book, entry)[header] ?? '');
+    const row = rowOf(book, entry);
+    const shown = pointsIn(row[header] ?? '');
     if (shown !== undefined) points.set(entry.id, shown);
+    const ms = modifiedAt?.(row);
+    if (ms !== undefined) modifiedMs.set(entry.id, ms);
   }
-  const history = new ColumnHistory(earlier, { column, download, points, decimals });
+  const history = new ColumnHistory(earlier, { column, download, points, modifiedMs, decimals });
   if (history.isStale)
     throw new BadGrading(
       `${file} is older than your last export, so it lacks any points that were changed since. Download the ` +

@@ -1,4 +1,4 @@
-import type { SubmissionResult } from '../../formats/results.ts';
+import type { Results, SubmissionResult } from '../../formats/results.ts';
 import type { RosterEntry } from '../../formats/roster-entry.ts';
 import { dueInText } from '../../time/late.ts';
 import { parseMoment } from '../../time/moments.ts';
@@ -10,14 +10,21 @@ export function hasNewerWork(
   { handedInAt, replacedTimes = [] }: SubmissionResult,
   { results, times }: ExportInput,
 ): boolean {
-  const [zone] = results.labs.flatMap(({ latePolicy }) => dueInText(latePolicy)?.zone ?? []);
   const isAfter = (known: readonly string[], own: string): boolean => {
     const [listedMs = -Infinity, ...knownMs] = [handedIn, ...known].map((text) => parseMoment(text, own));
     return knownMs.every((ms) => ms === undefined || listedMs > ms);
   };
   // Without a late policy, the grader reads all times as UTC.
-  if (handedInAt !== undefined) return isAfter([handedInAt, ...replacedTimes], zone ?? 'Z');
+  if (handedInAt !== undefined) return isAfter([handedInAt, ...replacedTimes], zoneOfCourse(results) ?? 'Z');
   // The work has no time, but it was handed in before we graded it.
-  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
-  return times !== undefined && isAfter([times.startedAt], zone ?? timeZone);
+  return times !== undefined && isAfter([times.startedAt], zoneOfLists(results));
+}
+
+/** The zone of a platform's times: the course's or, without a due date, this machine's. */
+export function zoneOfLists(results: Results): string {
+  return zoneOfCourse(results) ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
+}
+
+function zoneOfCourse({ labs }: Results): string | undefined {
+  return labs.flatMap(({ latePolicy }) => dueInText(latePolicy)?.zone ?? []).at(0);
 }
