@@ -6,6 +6,7 @@ import { BadGrading } from '../../formats/bad-grading.ts';
 import { hasNotRun } from '../report/cause.ts';
 import { renderDocument } from '../report/document.tsx';
 import {
+  describeCommit,
   describeCost,
   describeDue,
   describeHandedIn,
@@ -128,6 +129,7 @@ function factsOf(results: Results, row: SubmissionResult, times: Times | undefin
   const isGroup = (results.submissions.find(({ name }) => name === row.name)?.students?.length ?? 0) > 1;
   return [
     ...(upload === undefined || isGroup ? [] : [`Graded upload: ${upload}`]),
+    ...describeCommit(row),
     ...describeHandedIn(row, results),
     ...describeDue(results),
     ...describeRemedies(results),

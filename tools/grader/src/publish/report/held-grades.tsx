@@ -70,7 +70,7 @@ function Group({ group: { title, text, advice, grades, accept } }: { readonly gr
   );
 }
 
-/** Messages put the names of settings in backticks. */
-function withCode(text: string): (string | VNode)[] {
+/** Renders a message, which puts the names of settings in backticks. */
+export function withCode(text: string): (string | VNode)[] {
   return text.split('`').map((part, i) => (i % 2 === 0 ? part : <code>{part}</code>));
 }

@@ -73,6 +73,11 @@ export function anchorOf(name: string): string {
   return `s-${createHash('sha256').update(name).digest('hex').slice(0, 10)}`;
 }
 
+/** Names the commit that was graded, if the settings chose one. */
+export function describeCommit({ commit }: SubmissionResult): string[] {
+  return commit === undefined ? [] : [`The graded commit is ${commit.id.slice(0, 12)}.`];
+}
+
 /** Says when the work was handed in, in the course's time zone, if that is known. */
 export function describeHandedIn({ handedInAt = '' }: SubmissionResult, results?: Results): string[] {
   const [due] = (results?.labs ?? []).flatMap(({ latePolicy }) => dueInText(latePolicy) ?? []);

@@ -4,9 +4,17 @@ import { renderToString } from 'preact-render-to-string';
 import { keysOfRow } from '../../formats/row-names.ts';
 import { otherNotes } from '../../read/download/routine-notes.ts';
 import { adjustmentsOf, adjustmentsOfLab, formatArithmetic } from '../../settle/arithmetic.ts';
+import { nameOfItem } from '../../settings/manual-items.ts';
+import { givenItems } from '../../settle/manual-points.ts';
 import { isSearch, SEARCH_PART } from '../../settings/search-plan.ts';
 import { hasScore } from '../../score/has-score.ts';
-import type { LabResult, Results, SubmissionResult, TestResult } from '../../formats/results.ts';
+import type {
+  LabResult,
+  ManualResult,
+  Results,
+  SubmissionResult,
+  TestResult,
+} from '../../formats/results.ts';
 import { lateLabel } from '../../time/late.ts';
 import { outOf, say, anchorOf, formatInterval, formatPoints, peopleOf } from './language.ts';
 import { LARGE_CLASS, later } from './later.tsx';
@@ -15,10 +23,11 @@ import { forTeacher, hasNotRun, NOT_RUN } from './cause.ts';
 type LabColumn = Results['labs'][number];
 type TestColumn = LabColumn['tests'][number];
 
-/** One lab's table, with a row per submission and a column per test. */
+/** One lab's table, with a row per submission, and a column per test and per item that a person grades. */
 export function Matrix({ results, lab }: { readonly results: Results; readonly lab: LabColumn }): VNode {
   const parts = [...new Set(lab.tests.map(({ part }) => part))];
   const widthOf = (part: string): number => lab.tests.filter((test) => test.part === part).length;
+  const items = itemsOf(results, lab);
   return (
     <div class="scroll">
       <table class="matrix">
@@ -45,12 +54,20 @@ export function Matrix({ results, lab }: { readonly results: Results; readonly l
                 </span>
               </th>
             ))}
+            {items.map((item) => (
+              <th class="test first" scope="col">
+                <span>{nameOfItem(item)}</span>
+              </th>
+            ))}
           </tr>
           <tr class="points-row">
             <th class="student" />
             <th class="total">{outOf(formatPoints(lab.possible))}</th>
             {lab.tests.map((test, i) => (
               <th class={startsPart(lab, i) ? 'first' : ''}>{formatPoints(test.points)}</th>
+            ))}
+            {items.map(({ possible }) => (
+              <th class="first">{formatPoints(possible)}</th>
             ))}
           </tr>
         </thead>
@@ -59,6 +76,7 @@ export function Matrix({ results, lab }: { readonly results: Results; readonly l
             <SubmissionRow
               submission={submission}
               lab={lab}
+              items={items}
               isLater={results.submissions.length > LARGE_CLASS}
             />
           ))}
@@ -85,6 +103,12 @@ export function SortableHeaders(): VNode {
   );
 }
 
+/** Only the rows record a lab's items, and each row has the same ones. */
+function itemsOf({ submissions }: Results, { id }: LabColumn): readonly ManualResult[] {
+  const results = submissions.flatMap(({ labs }) => labs);
+  return results.find(({ lab, manual }) => lab === id && manual !== undefined)?.manual ?? [];
+}
+
 function startsPart(lab: LabColumn, i: number): boolean {
   return lab.tests[i]?.part !== lab.tests[i - 1]?.part;
 }
@@ -92,14 +116,22 @@ function startsPart(lab: LabColumn, i: number): boolean {
 interface RowProps {
   readonly submission: SubmissionResult;
   readonly lab: LabColumn;
+  readonly items: readonly ManualResult[];
   /** Defer the test cells until the row scrolls into view. */
   readonly isLater: boolean;
 }
 
-function SubmissionRow({ submission, lab, isLater }: RowProps): VNode {
+function SubmissionRow({ submission, lab, items, isLater }: RowProps): VNode {
   const result = submission.labs.find((candidate) => candidate.lab === lab.id);
   const head = <RowHead submission={submission} result={result} />;
-  const cells = <TestCells result={result} lab={lab} />;
+  const cells = (
+    <>
+      <TestCells result={result} lab={lab} />
+      {items.map(({ id }) => (
+        <ItemCell id={id} result={result} />
+      ))}
+    </>
+  );
   if (!isLater)
     return (
       <tr>
@@ -170,6 +202,12 @@ function TestCells({ result, lab }: Pick<HeadProps, 'result'> & Pick<RowProps, '
       {result === undefined ? say('not assigned') : whyNoTests(result)}
     </td>
   );
+}
+
+function ItemCell({ id, result }: Pick<HeadProps, 'result'> & Pick<ManualResult, 'id'>): VNode {
+  const given = result && givenItems(result).find((item) => item.id === id);
+  if (given === undefined) return <td class="first soft">–</td>;
+  return <td class="first by-hand">{formatPoints(given.points)}</td>;
 }
 
 /** Names whatever makes the points differ from the sum of the tests, and points to notes that need a decision. */

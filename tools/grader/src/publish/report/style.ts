@@ -83,8 +83,7 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
   border-radius: 0 .3rem .3rem 0; break-inside: avoid; }
 .failure.odd { border-left-color: var(--some); }
 .held h2 { margin-top: 1.2rem; }
-.held ol { margin: 0; padding: 0; max-width: 60rem; list-style: none; counter-reset: reason; }
-.held h3::before { counter-increment: reason; content: counter(reason) ". "; }
+.held ol { margin: 0; padding: 0; max-width: 60rem; list-style: none; }
 .held ul { margin: .35rem 0; padding-left: 1.2rem; list-style: disc; overflow-wrap: anywhere; }
 .held ul p { margin: 0 0 .25rem; } .held summary { cursor: pointer; } .held code { color: var(--ink);
   display: inline-block; }
@@ -103,7 +102,7 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
 .question pre > * { display: block; padding: 0 .7rem 0 4.2em; text-indent: -3.5em;
   white-space: pre-wrap; overflow-wrap: anywhere; }
 .question mark { background: var(--some-back); color: inherit; font-weight: 600; }
-.tag { font-size: .8em; border-radius: .3rem; padding: .05rem .45rem; border: 1px solid currentColor; }
+.tag { white-space: nowrap; font-size: .8em; border-radius: .3rem; padding: .05rem .45rem; border: 1px solid currentColor; }
 @media (max-width: 40rem) {
   body { padding: 1rem .8rem 3rem; }
   .passage { grid-template-columns: minmax(0, 1fr); }

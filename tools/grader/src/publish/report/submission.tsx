@@ -18,11 +18,13 @@ import type {
 } from '../../formats/results.ts';
 import { timeLate } from '../../time/late.ts';
 import { FailureText } from './failure-text.tsx';
+import { withCode } from './held-grades.tsx';
 import { LabRemarks } from './lab-remarks.tsx';
 import {
   outOf,
   say,
   anchorOf,
+  describeCommit,
   describeCost,
   describeHandedIn,
   formatInterval,
@@ -76,7 +78,7 @@ function Scores({ results, submission }: RowProps): VNode {
       {submission.holds?.map(({ text, advice }) => (
         <div class="failure odd">
           <p>{visibleText(say(text))}</p>
-          <p>{visibleText(say(advice))}</p>
+          <p>{withCode(visibleText(say(advice)))}</p>
         </div>
       ))}
       <Remarks results={results} submission={submission} />
@@ -85,6 +87,7 @@ function Scores({ results, submission }: RowProps): VNode {
           result={result}
           hasOthers={submission.labs.length > 1}
           isHeld={submission.status === 'not-graded'}
+          isAbsent={submission.isAbsent === true}
         />
       ))}
     </>
@@ -96,6 +99,7 @@ function Remarks({ results, submission }: RowProps): VNode | null {
   const { late, override, notes = [] } = submission;
   const { unit = 'day' } = submission.termLateDays ?? {};
   const remarks = [
+    ...describeCommit(submission),
     ...describeHandedIn(submission, results),
     ...(late === undefined ? [] : [override === undefined ? describeLate(late) : `${timeLate(late)} late.`]),
     ...(late?.termDays === undefined
@@ -140,10 +144,12 @@ function LabSection({
   result,
   hasOthers,
   isHeld,
+  isAbsent,
 }: {
   readonly result: LabResult;
   readonly hasOthers: boolean;
   readonly isHeld: boolean;
+  readonly isAbsent: boolean;
 }): VNode {
   const failed = result.tests.filter((test) => test.status === 'fail' && !hasNotRun(test));
   const noted = result.tests.filter(({ note }) => note !== undefined);
@@ -154,6 +160,8 @@ function LabSection({
     ),
     ...givenItems(result).map(describeItem),
   ];
+  // A hold has already said why a lab has no score, or that its work is missing.
+  const isExplained = isHeld && (!hasScore(result) || isAbsent);
   return (
     <div>
       {hasOthers && (
@@ -161,8 +169,7 @@ function LabSection({
           <strong>{result.lab}</strong>: {outOf(formatPoints(result.possible), formatPoints(result.points))}
         </p>
       )}
-      {/* A hold has already given the reason of a lab without a score. */}
-      {result.reason !== undefined && (hasScore(result) || !isHeld) && (
+      {result.reason !== undefined && !isExplained && (
         <div class="failure odd">
           {say(result.reason)
             .split('\n')
