@@ -82,6 +82,14 @@ describe("Moodle's worksheet, in any language,", () => {
   });
 });
 
+test('an English worksheet may have its columns in another order', () => {
+  const roster = toy.write(
+    'sheet.csv',
+    'Maximum grade,Grade,Full name,Identifier\n30,,Ana Lima,Participant 101',
+  );
+  expect(exportResults('moodle', { results, roster, env: {} }).content).toContain('30,30,Ana Lima');
+});
+
 describe('the page of a student without an upload', () => {
   async function pagesOf(groups: readonly string[], ...uploads: string[]) {
     const own = new ToyClass(...uploads);

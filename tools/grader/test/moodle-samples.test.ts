@@ -54,6 +54,18 @@ test("the export has each row's own time in UTC, and neither comments nor the lo
   expect(notes.join('\n')).toContain('locked or overridden in Moodle: Omar Khan');
 });
 
+test("an attempt that was reopened after the import doesn't get the former attempt's points", async () => {
+  const toy = new ToyClass('John Smith_5_assignsubmission_file', 'Mia Lee_8_assignsubmission_file');
+  const reopened = sample('worksheet.csv');
+  const before = reopened.replace(/Reopened[^"]*/, 'Submitted for grading').replace('19.00', '');
+  const roster = toy.write('sheet.csv', before);
+  const { results } = await toy.grade({ config: { roster: { file: 'sheet.csv' } } });
+  const { history = [], content } = exportResults('moodle', { results, roster, env: {} });
+  expect(content).toContain('jsmith2');
+  toy.write('sheet.csv', reopened.replace('19.00', '25.00'));
+  expect(exportResults('moodle', { results, roster, history, env: {} }).content).not.toContain('jsmith2');
+});
+
 test.each([
   ['lab5-worksheet.csv', 'Red_1_assignsubmission_file'],
   ['Grades-DS-Sharded store-3.csv', 'Red_1_assignsubmission_file'],

@@ -98,7 +98,7 @@ function columnsByName(
   };
 }
 
-/** If the teacher has deleted some columns, only the header shows the grade. The maximum still follows it. */
+/** If the teacher has deleted or moved some columns, only the header shows the grade. */
 function gradeColumns(
   { file, table: { headers } }: Download,
   layout: WorksheetLayout | undefined,
@@ -112,7 +112,9 @@ function gradeColumns(
       throw new BadGrading(`Moodle imports points only from the column "${layout.grade}".`);
     return { grade: layout.grade, maximum: layout.maximum };
   }
-  const maximum = chosen === undefined ? undefined : headers[headers.indexOf(chosen) + 1];
+  // In another language, the maximum is known only by its place after the grade.
+  const next = chosen === undefined ? undefined : headers[headers.indexOf(chosen) + 1];
+  const maximum = headerFor(headers, ['Maximum grade']) ?? next;
   if (chosen !== undefined && maximum !== undefined) return { grade: chosen, maximum };
   throw new BadGrading(
     `${file} isn't a Moodle grading worksheet. Download one from Moodle and pass it with --roster.`,

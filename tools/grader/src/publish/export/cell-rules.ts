@@ -109,7 +109,9 @@ export function verdictOn(
 ): 'write' | 'same' | Refusal {
   const { entry, result, row } = cell;
   const grade = gradeFor(cell, target);
-  const verdict = history.verdict(entry.id, grade);
+  // Reopening an attempt empties its cell and changes its time, but brings no new work.
+  const work = entry.presence?.state === 'reopened' ? null : grade.work;
+  const verdict = history.verdict(entry.id, { ...grade, work });
   // No gradebook shows whether a policy or a person gave this 0.
   if (verdict === 'foreign' && pointsIn(row[target.header] ?? '') === 0 && isLate(result)) return 'late-zero';
   const platformDeducts = results.labs.some(({ latePolicy }) => deductorInText(latePolicy) === 'platform');
