@@ -187,7 +187,7 @@ export class ColumnHistory {
     this.#set(student, { written: [...earlier, grade.points], work: grade.work, isPending });
   }
 
-  /** Notes that the student has no work. If their cell has a 0 that isn't ours, it's then known to be for missing work. */
+  /** Notes that the student has no work. A 0 that we didn't write is then known to be for missing work. */
   recordAbsence(student: string): void {
     if (this.#now.points.get(student) === 0 && !this.#cells.has(student))
       this.#set(student, { written: [], work: null, isPending: false });

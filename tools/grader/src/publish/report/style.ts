@@ -102,7 +102,8 @@ iframe { border: 1px solid var(--line); border-radius: 4px; height: 22rem; width
 .question pre > * { display: block; padding: 0 .7rem 0 4.2em; text-indent: -3.5em;
   white-space: pre-wrap; overflow-wrap: anywhere; }
 .question mark { background: var(--some-back); color: inherit; font-weight: 600; }
-.tag { white-space: nowrap; font-size: .8em; border-radius: .3rem; padding: .05rem .45rem; border: 1px solid currentColor; }
+.tag { font-size: .8em; border-radius: .3rem; padding: .05rem .45rem; border: 1px solid currentColor;
+  white-space: nowrap; }
 @media (max-width: 40rem) {
   body { padding: 1rem .8rem 3rem; }
   .passage { grid-template-columns: minmax(0, 1fr); }
