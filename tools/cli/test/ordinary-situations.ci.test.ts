@@ -2,7 +2,21 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { Clone } from '../../grader/test/clone.ts';
 import { CANVAS, onMoodle, worksheet } from './advice/platforms.ts';
-import { add, codeOf, edit, GRADE, GRADE_B, inGit, move, own, PUNCTUAL, remove, set } from './advice/steps.ts';
+import {
+  add,
+  codeOf,
+  edit,
+  GRADE,
+  GRADE_B,
+  inGit,
+  isAsked,
+  move,
+  own,
+  PUNCTUAL,
+  remove,
+  set,
+  wants,
+} from './advice/steps.ts';
 import { Teacher } from './advice/teacher.ts';
 
 const EXPORT = 'results export csv --from results/lab3a';
@@ -59,16 +73,21 @@ Bo Berg,bob,S,3,,,60,12
     expect(await imported()).toEqual([',ann,S,10', ',bob,S,10']);
   });
 
-  test('serves for a second export after 15 minutes', async () => {
+  // The first export may have been imported and edited since, and an old gradebook can't show that.
+  test('is asked for anew by a second export after 15 minutes, and then gives the same file', async () => {
     await grades();
     const first = await imported();
-    vi.useFakeTimers({ toFake: ['Date'] });
-    vi.advanceTimersByTime(16 * 60_000);
+    vi.useFakeTimers({ toFake: ['Date'] }).advanceTimersByTime(16 * 60_000);
+    await teacher.does([
+      wants(TO_CANVAS),
+      isAsked('Download the gradebook again'),
+      { 'roster.csv': GRADEBOOK },
+    ]);
     expect(await imported()).toEqual(first);
   });
 });
 
-test("if Canvas has given 0 for missing work, the work's points replace it when it arrives", async () => {
+test("Canvas's 0 for missing work gives way when the work arrives, by itself if an export saw the 0 before", async () => {
   await teacher.does([
     { 'roster.csv': CANVAS.replace('bob,S,', 'bob,S,0') },
     move('class/bob', 'mail/bob'),
@@ -83,6 +102,11 @@ test("if Canvas has given 0 for missing work, the work's points replace it when 
   ]);
   await grades();
   expect(await imported()).toEqual([',bob,S,9']);
+
+  // Without that record, a person may have given the 0.
+  await teacher.does(remove('results/lab3a/exports.json'));
+  expect((await teacher.succeeds(TO_CANVAS)).err).toContain('--overwrite zeros');
+  expect(await imported('--overwrite zeros')).toEqual([',bob,S,9']);
 });
 
 describe('the grader ignores', () => {

@@ -27,6 +27,14 @@ const TABLES = {
 const WITHOUT_ROW: readonly (readonly [file: string, code: string])[] = [
   // Only `results answer` gets here.
   ['failing-run.ts', ''],
+  // Only `autograder` does.
+  ['class-secret.ts', 'missingSecret(home)'],
+  // Following this advice needs a Redis server.
+  ['with-queue.ts', 'error.message'],
+  // A process chooses its cache once, and a new cache would build everything again.
+  ['with-queue.ts', "can't protect a cache"],
+  // Following this advice means grading 750,000 tests.
+  ['grade-folder.ts', 'too large for one file'],
 ];
 
 const recorder = new Recorder(STOPS);
@@ -47,7 +55,7 @@ describe.each(Object.entries(TABLES))('a stop for %s', (_, stops) => {
     expect(grades.filter((grade) => typeof grade !== 'number' || grade === 0)).toEqual([]);
     // A gradebook's export has only the students whose cells it fills in.
     if (`${teacher.command} ${teacher.flags}`.includes('--roster')) expect(out).toMatch(/ann.*\n.*bo/i);
-    recorder.countFollowed(teacher.stops);
+    recorder.countFollowed(teacher.messages);
   });
 });
 

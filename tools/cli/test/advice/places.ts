@@ -96,7 +96,8 @@ export class Recorder {
     for (const { message, stack = '' } of this.#created.splice(0)) {
       const [first = ''] = message.split(/\\n|\n/);
       if (!shown.includes(first)) continue;
-      for (const [line] of stack.replaceAll('\\', '/').matchAll(/tools\/\w+\/src\/[^:]+:\d+/g)) this.#lines.add(line);
+      for (const [line] of stack.replaceAll('\\', '/').matchAll(/tools\/\w+\/src\/[^:]+:\d+/g))
+        this.#lines.add(line);
     }
   }
 

@@ -2,7 +2,8 @@
 import { codeOf, own, remove, set, type Files, type Step } from './steps.ts';
 
 /** Canvas's gradebook. */
-export const CANVAS = 'Student,ID,Section,Lab 3A (1)\nPoints Possible,,,10\nAnn Ames,ann,S,\nBo Berg,bob,S,\n';
+export const CANVAS =
+  'Student,ID,Section,Lab 3A (1)\nPoints Possible,,,10\nAnn Ames,ann,S,\nBo Berg,bob,S,\n';
 /** Blackboard's. */
 export const BLACKBOARD =
   'Last Name,First Name,Username,Lab 3A [Total Pts: 10 Score] |1\nAmes,Ann,ann,\nBerg,Bo,bob,\n';
@@ -42,24 +43,20 @@ interface Worksheet {
   readonly first?: number;
   /** How many students have handed in. */
   readonly handedIn?: number;
-  /** Everybody's own due date, as a time of day. */
-  readonly dueAt?: string;
 }
 
+const SUBMITTED_AT = '"Thursday, 1 October 2020, 11:00 AM"';
 const NAMES = ['Ann Ames', 'Bo Berg'];
 
 /** Moodle's grading worksheet. */
-export function worksheet({ names = NAMES, first = 11, handedIn = names.length, dueAt }: Worksheet = {}): string {
-  const at = (time: string): string => `"Thursday, 1 October 2020, ${time}"`;
-  const [dateTitles, dates] =
-    dueAt === undefined ? ['', ''] : ['Allow submissions from,Due date,Cut-off date,', `-,${at(dueAt)},-,`];
+export function worksheet({ names = NAMES, first = 11, handedIn = names.length }: Worksheet = {}): string {
   const lines = names.map((name, i) => {
-    const [status, time] = i < handedIn ? ['Submitted for grading', at('11:00 AM')] : ['No submission', '-'];
+    const [status, time] = i < handedIn ? ['Submitted for grading', SUBMITTED_AT] : ['No submission', '-'];
     const email = `${name.replace(' ', '.').toLowerCase()}@example.edu`;
-    return `Participant ${first + i},${name},${email},${status},${dates},10.00,Yes,${time},-,\n`;
+    return `Participant ${first + i},${name},${email},${status},,10.00,Yes,${time},-,\n`;
   });
   const header =
-    `Identifier,Full name,Email address,Status,${dateTitles}Grade,Maximum Grade,Grade can be changed,` +
+    'Identifier,Full name,Email address,Status,Grade,Maximum Grade,Grade can be changed,' +
     'Last modified (submission),Last modified (grade),Feedback comments\n';
   return header + lines.join('');
 }

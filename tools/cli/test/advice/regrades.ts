@@ -1,5 +1,28 @@
 /* The stops that protect a graded class, the term's late days, and what students were told. */
-import { add, asTeam, codeOf, DUE, edit, flags, from, GRADE, GRADE_B, isAsked, move, namesakes, once, own, remove, runs, set, wants, withoutAssignments, type Step, type Stop } from './steps.ts';
+import {
+  add,
+  asTeam,
+  codeOf,
+  DUE,
+  edit,
+  flags,
+  from,
+  GRADE,
+  GRADE_B,
+  HIDDEN,
+  isAsked,
+  move,
+  namesakes,
+  once,
+  own,
+  remove,
+  runs,
+  set,
+  wants,
+  withoutAssignments,
+  type Step,
+  type Stop,
+} from './steps.ts';
 
 const GRADED = runs(GRADE);
 const COURSE = runs('course labs --config grading.yaml');
@@ -8,10 +31,7 @@ const CONFIRM = flags(/add (--confirm-changes)/);
 const FIXED = [{ 'fixed/raft.ts': codeOf('fixed') }, from('fixed')];
 const NEW_SECRET = [set('secret: { file: private/secret }'), { 'private/secret': 'sixteen characters' }];
 /** Bo is a day late, and the term has two free days. */
-export const WITH_LATE_DAYS = [set('termLateDays: { days: 2 }'), edit('a.csv', 'bob,2020-10-01', 'bob,2020-10-02')];
-const HIDDEN = {
-  'hidden.ts': "import { test } from '@lockstep/lab-raft/test';\ntest('easy', { points: 1 }, (c) => c.sleep(1));",
-};
+const WITH_LATE_DAYS = [set('termLateDays: { days: 2 }'), edit('a.csv', 'bob,2020-10-01', 'bob,2020-10-02')];
 
 /** Without assignments, the settings list the folders of the term. */
 const IN_FOLDERS = withoutAssignments(
@@ -33,7 +53,9 @@ const upgrade: Step = (teacher) => {
 function gradedBy(version: string, isWeighted = false): Step {
   return (teacher) => {
     const file = 'results/lab3a/results.json';
-    const results = JSON.parse(teacher.read(file)) as { labs: { terms: { catalogue: object; points: object } }[] };
+    const results = JSON.parse(teacher.read(file)) as {
+      labs: { terms: { catalogue: object; points: object } }[];
+    };
     for (const { terms } of results.labs) {
       const weighted = isWeighted && { tests: terms.points, weighted: { hiddenPoints: 0 } };
       Object.assign(terms.catalogue, { version }, weighted);
@@ -45,44 +67,203 @@ function gradedBy(version: string, isWeighted = false): Step {
 /** Regrades that may take something from the class. */
 export const IN_REGRADES: readonly Stop[] = [
   ['was graded with other settings or lists', [GRADED, set('seeds: 2')], CONFIRM],
-  ['The code of 2 of 2 submissions has changed', [GRADED, { 'class/ann/raft.ts': codeOf('a'), 'class/bob/raft.ts': codeOf('b') }], CONFIRM],
-  ['name the former list as `groups`', [asTeam, namesakes, GRADED, { 'old/former.csv': 'id,group\nann,red\nbob,red\n' }, edit('roster.csv', 'Berg,red', 'Berg,blue')], own('roster: { groups: old/former.csv }')],
-  ["To keep each student's share, write", [add('appeals.csv', 'bob,total,7,appeal'), GRADED, own('points: 20'), flags('--confirm-changes')], edit('appeals.csv', '7', /total: "(.*?)"/)],
+  [
+    'The code of 2 of 2 submissions has changed',
+    [GRADED, { 'class/ann/raft.ts': codeOf('a'), 'class/bob/raft.ts': codeOf('b') }],
+    CONFIRM,
+  ],
+  [
+    'name the former list as `groups`',
+    [
+      asTeam,
+      namesakes,
+      GRADED,
+      { 'old/former.csv': 'id,group\nann,red\nbob,red\n' },
+      edit('roster.csv', 'Berg,red', 'Berg,blue'),
+    ],
+    own('roster: { groups: old/former.csv }'),
+  ],
+  [
+    "To keep each student's share, write",
+    [add('appeals.csv', 'bob,total,7,appeal'), GRADED, own('points: 20'), flags('--confirm-changes')],
+    edit('appeals.csv', '7', /total: "(.*?)"/),
+  ],
   ['no longer exist: raft/A/re-election', [GRADED, upgrade], own('award: [raft/A/re-election]')],
-  ['only the final points of 1.5.0 are recorded', [GRADED, gradedBy('1.5.0', true), own('points: 20')], [own(/add "(.*?)"/), isAsked('total: 10 → 20'), CONFIRM]],
-  ['but no assignment uses that folder', [GRADED, move('results/lab3a', 'results/week1'), edit('results/week1/results.json', '"lab3a"', '"week1"')], own(/add "(.*?)"/)],
-  ['Copy that folder from whoever graded', [GRADED, move('.lockstep-secrets', 'colleague')], move('colleague', '.lockstep-secrets')],
-  ['name a new one in the settings and add --fresh', [GRADED, remove('.lockstep-secrets')], [NEW_SECRET, flags('--fresh')]],
+  [
+    'only the final points of 1.5.0 are recorded',
+    [GRADED, gradedBy('1.5.0', true), own('points: 20')],
+    [own(/add "(.*?)"/), isAsked('total: 10 → 20'), CONFIRM],
+  ],
+  [
+    'but no assignment uses that folder',
+    [
+      GRADED,
+      move('results/lab3a', 'results/week1'),
+      edit('results/week1/results.json', '"lab3a"', '"week1"'),
+    ],
+    own(/add "(.*?)"/),
+  ],
+  [
+    'Copy that folder from whoever graded',
+    [GRADED, move('.lockstep-secrets', 'colleague')],
+    move('colleague', '.lockstep-secrets'),
+  ],
+  [
+    'name a new one in the settings and add --fresh',
+    [GRADED, remove('.lockstep-secrets')],
+    [NEW_SECRET, flags('--fresh')],
+  ],
   ['To give the whole class new seeds', [GRADED, NEW_SECRET], flags(/add (--fresh)/)],
-  ["Use the class's secret, grade the whole class again", [GRADED, NEW_SECRET, flags('--fresh --student ann')], flags('--fresh')],
-  ['cannot be read, so single students', [GRADED, { 'results/lab3a/results.json': '{' }, flags('--student ann')], flags()],
-  ['Use the same settings, grade the whole class again', [GRADED, set('credit: share'), flags('--student ann')], flags()],
-  ['Name the file or folder to grade', [GRADED, move('class/ann', 'mail/ann'), flags('--student ann')], from('mail/ann')],
-  ['The results of ann are unchanged', [GRADED, { 'fixed.zip': 'damaged' }, from('fixed.zip'), flags('--student ann')], FIXED],
-  ["Use the student's id", [namesakes, GRADED, FIXED, flags('--student "Eva Lin"')], flags('--student', /could be (\w+)/)],
-  ['Move that folder out of the results', [GRADED, FIXED, flags('--student ann'), once, wants(GRADE), move('class/ann', 'class/ann_lab3')], move('results/lab3a/replacements/ann', 'old/ann')],
+  [
+    "Use the class's secret, grade the whole class again",
+    [GRADED, NEW_SECRET, flags('--fresh --student ann')],
+    flags('--fresh'),
+  ],
+  [
+    'cannot be read, so single students',
+    [GRADED, { 'results/lab3a/results.json': '{' }, flags('--student ann')],
+    flags(),
+  ],
+  [
+    'Use the same settings, grade the whole class again',
+    [GRADED, set('credit: share'), flags('--student ann')],
+    flags(),
+  ],
+  [
+    'Name the file or folder to grade',
+    [GRADED, move('class/ann', 'mail/ann'), flags('--student ann')],
+    from('mail/ann'),
+  ],
+  [
+    'The results of ann are unchanged',
+    [GRADED, { 'fixed.zip': 'damaged' }, from('fixed.zip'), flags('--student ann')],
+    FIXED,
+  ],
+  [
+    "Use the student's id",
+    [namesakes, GRADED, FIXED, flags('--student "Eva Lin"')],
+    flags('--student', /could be (\w+)/),
+  ],
+  [
+    'Move that folder out of the results',
+    [GRADED, FIXED, flags('--student ann'), once, wants(GRADE), move('class/ann', 'class/ann_lab3')],
+    move('results/lab3a/replacements/ann', 'old/ann'),
+  ],
 ];
 
 /** Doubts about the term's late days. */
 export const IN_LATE_DAYS: readonly Stop[] = [
   ['depends on lab3a. Grade it first', [WITH_LATE_DAYS, wants(GRADE_B)], GRADED],
-  ['has another due date or late penalty', [WITH_LATE_DAYS, GRADED, own('late: { penaltyPerDay: 5 }'), wants(GRADE_B)], GRADED],
-  ['has another due date or late penalty', [WITH_LATE_DAYS, GRADED, set('termLateDays: null, termLateHours: { hours: 48 }'), wants(GRADE_B)], [wants(GRADE), isAsked('termLateDays: 2 → not set'), CONFIRM, once, wants(GRADE_B)]],
-  ['Grade the assignments in the listed order', [IN_FOLDERS, flags('--out two')], [flags('--out one'), once, flags('--out two')]],
-  ['Add that folder under "results"', [IN_FOLDERS, set('termLateDays: { results: [one] }'), flags('--out one'), once, set('labs: { raft: { tests: [raft/B/*] } }'), flags('--out two')], set('termLateDays: { results: [one, two] }')],
-  ['put the new one into a column "login"', [WITH_LATE_DAYS, GRADED, edit('roster.csv', 'bob', 's18'), edit('b.csv', 'bob', 's18'), move('class/bob', 'class/s18'), wants(GRADE_B)], { 'roster.csv': 'id,name,login\nann,Ann Ames,\nbob,Bo Berg,s18\n' }],
-  ['are out of date for', [WITH_LATE_DAYS, GRADED, runs(GRADE_B), edit('a.csv', 'bob,2020-10-02', 'bob,2020-10-01'), GRADED, wants('results export csv --from results/lab3b')], runs(GRADE_B)],
-  ['have the same late work', [IN_FOLDERS, edit('old/a.csv', 'bob,2020-10-01', 'bob,2020-10-02'), flags('--out one'), once, flags('--out two'), once, wants('results export csv --from two')], [set('labs: { raft: { tests: [raft/B/*] } }'), runs('grade class --config grading.yaml --jobs 1 --out two')]],
+  [
+    'has another due date or late penalty',
+    [WITH_LATE_DAYS, GRADED, own('late: { penaltyPerDay: 5 }'), wants(GRADE_B)],
+    GRADED,
+  ],
+  [
+    'has another due date or late penalty',
+    [WITH_LATE_DAYS, GRADED, set('termLateDays: null, termLateHours: { hours: 48 }'), wants(GRADE_B)],
+    [wants(GRADE), isAsked('termLateDays: 2 → not set'), CONFIRM, once, wants(GRADE_B)],
+  ],
+  [
+    'Grade the assignments in the listed order',
+    [IN_FOLDERS, flags('--out two')],
+    [flags('--out one'), once, flags('--out two')],
+  ],
+  [
+    'Add that folder under "results"',
+    [
+      IN_FOLDERS,
+      set('termLateDays: { results: [one] }'),
+      flags('--out one'),
+      once,
+      set('labs: { raft: { tests: [raft/B/*] } }'),
+      flags('--out two'),
+    ],
+    set('termLateDays: { results: [one, two] }'),
+  ],
+  [
+    'put the new one into a column "login"',
+    [
+      WITH_LATE_DAYS,
+      GRADED,
+      edit('roster.csv', 'bob', 's18'),
+      edit('b.csv', 'bob', 's18'),
+      move('class/bob', 'class/s18'),
+      wants(GRADE_B),
+    ],
+    { 'roster.csv': 'id,name,login\nann,Ann Ames,\nbob,Bo Berg,s18\n' },
+  ],
+  [
+    'are out of date for',
+    [
+      WITH_LATE_DAYS,
+      GRADED,
+      runs(GRADE_B),
+      edit('a.csv', 'bob,2020-10-02', 'bob,2020-10-01'),
+      GRADED,
+      wants('results export csv --from results/lab3b'),
+    ],
+    runs(GRADE_B),
+  ],
+  [
+    'have the same late work',
+    [
+      IN_FOLDERS,
+      edit('old/a.csv', 'bob,2020-10-01', 'bob,2020-10-02'),
+      flags('--out one'),
+      once,
+      flags('--out two'),
+      once,
+      wants('results export csv --from two'),
+    ],
+    [
+      set('labs: { raft: { tests: [raft/B/*] } }'),
+      runs('grade class --config grading.yaml --jobs 1 --out two'),
+    ],
+  ],
 ];
 
 /** Settings that differ from what students were told. */
 export const IN_COURSES: readonly Stop[] = [
   ['Students were told other terms', [COURSE, own('points: 20')], UPDATE],
-  ["The settings release lab3b, but students don't have it", [set('released: false', 'assignments', 'lab3b'), COURSE, set('released: null', 'assignments', 'lab3b'), wants(GRADE_B)], UPDATE],
-  ["The course doesn't have lab3b", [set('released: false', 'assignments', 'lab3b'), COURSE, wants(GRADE_B)], set(/add "(.*?)"/, 'assignments', 'lab3b')],
-  ["the settings don't release them: lab3b", [COURSE, set('released: false', 'assignments', 'lab3b')], UPDATE],
-  ['set "suites" and "layers" in the settings', [HIDDEN, COURSE, flags('--suite hidden.ts')], [own('suites: [hidden.ts]'), UPDATE, flags()]],
-  ['To grade it on theirs', [COURSE, GRADED, gradedBy('1.9.0')], [own(/add "(.*?)"/), isAsked('testsFrom: 1.9.0 →'), CONFIRM]],
-  ['grading.lock.json is missing', [COURSE, GRADED, remove('grading.lock.json')], runs('course labs --config grading.yaml --update')],
-  ['is damaged. To write it again', [COURSE, { 'grading.lock.json': '{' }], runs('course labs --config grading.yaml --update')],
+  [
+    "The settings release lab3b, but students don't have it",
+    [
+      set('released: false', 'assignments', 'lab3b'),
+      COURSE,
+      set('released: null', 'assignments', 'lab3b'),
+      wants(GRADE_B),
+    ],
+    UPDATE,
+  ],
+  [
+    "The course doesn't have lab3b",
+    [set('released: false', 'assignments', 'lab3b'), COURSE, wants(GRADE_B)],
+    set(/add "(.*?)"/, 'assignments', 'lab3b'),
+  ],
+  [
+    "the settings don't release them: lab3b",
+    [COURSE, set('released: false', 'assignments', 'lab3b')],
+    UPDATE,
+  ],
+  [
+    'set "suites" and "layers" in the settings',
+    [HIDDEN, COURSE, flags('--suite hidden.ts')],
+    [own('suites: [hidden.ts]'), UPDATE, flags()],
+  ],
+  [
+    'To grade it on theirs',
+    [COURSE, GRADED, gradedBy('1.9.0')],
+    [own(/add "(.*?)"/), isAsked('testsFrom: 1.9.0 →'), CONFIRM],
+  ],
+  [
+    'grading.lock.json is missing',
+    [COURSE, GRADED, remove('grading.lock.json')],
+    runs('course labs --config grading.yaml --update'),
+  ],
+  [
+    'is damaged. To write it again',
+    [COURSE, { 'grading.lock.json': '{' }],
+    runs('course labs --config grading.yaml --update'),
+  ],
 ];

@@ -1,10 +1,12 @@
 /* What a teacher does, in words that are short enough for a table. */
+import type { Job } from '@lockstep/test-harness/runner';
 import { strToU8, zipSync } from 'fflate';
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { Clone } from '../../../grader/test/clone.ts';
+import type { Outcome } from '../../../grader/test/helpers.ts';
 import type { Teacher } from './teacher.ts';
 
 /** Texts by their paths. */
@@ -13,7 +15,9 @@ export type Files = Readonly<Record<string, string>>;
 export type Step = Files | ((teacher: Teacher) => unknown) | Step[];
 /** A part of a stop's message, the steps that lead to it, and the steps that its message asks for. */
 export type Stop = readonly [says: string, mistake: Step, remedy: Step];
-/** What the teacher types. A pattern stands for the text that it matches in the last stop's message. */
+/** Returns the outcome of a run of a student's code, or nothing if the run passes. */
+export type Script = (run: Job['runs'][number], name: string) => Exclude<Outcome, 'test-throws'> | undefined;
+/** What the teacher types. A pattern stands for the text that it matches in the last message. */
 type Typed = string | RegExp;
 
 /** Grades the first assignment. */
@@ -43,6 +47,12 @@ assignments:
   'appeals.csv': 'student,test,points,reason\n',
   'class/ann/raft.ts': codeOf('ann'),
   'class/bob/raft.ts': codeOf('bob'),
+};
+
+/** A file with one hidden test. */
+export const HIDDEN = {
+  'hidden.ts':
+    "import { test } from '@lockstep/lab-raft/test';\ntest('easy', { points: 1 }, (c) => c.sleep(1));",
 };
 
 /** Code that differs for each author. */
@@ -84,7 +94,7 @@ export function bytes(path: string, content: Uint8Array): Step {
 /** Packs files. */
 export function zipOf(files: Files): Buffer {
   const entries = Object.entries(files).map(([name, text]) => [name, strToU8(text)] as const);
-  return Buffer.from(zipSync(Object.fromEntries(entries)));
+  return Buffer.from(zipSync(Object.fromEntries(entries), { level: 0 }));
 }
 
 function isMap(value: unknown): value is Record<string, unknown> {
@@ -115,7 +125,9 @@ export function own(yaml: Typed): Step {
 /** Grades part A of Raft without assignments, due dates or lists of times, and with these settings. */
 export function withoutAssignments(yaml = ''): Step {
   return [
-    set('assignments: null, late: null, overrides: appeals.csv, labs: { raft: { tests: [raft/A/*], weight: 10 } }'),
+    set(
+      'assignments: null, late: null, overrides: appeals.csv, labs: { raft: { tests: [raft/A/*], weight: 10 } }',
+    ),
     set(yaml),
     move('a.csv', 'old/a.csv'),
     remove('b.csv'),
@@ -145,6 +157,11 @@ export function flags(...texts: Typed[]): Step {
 /** Grades another path than `class`. */
 export function from(path: Typed): Step {
   return (teacher) => (teacher.command = teacher.command.replace(/ \S+/, ` ${teacher.copy(path)}`));
+}
+
+/** Decides how runs end from now on. */
+export function scripted(script: Script): Step {
+  return (teacher) => (teacher.script = script);
 }
 
 /** Runs a command, which must succeed. */

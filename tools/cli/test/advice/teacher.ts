@@ -1,11 +1,12 @@
 /* A teacher at the command line, with a class of two whose builds and runs are scripted. */
 import { createHash } from 'node:crypto';
-import { globSync, readFileSync, rmSync } from 'node:fs';
+import fs, { globSync, readFileSync, rmSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
 import type { Outcome } from '../run-cli.ts';
 import { cli, term } from '../teacher/quick-courses.ts';
-import { CLASS, GRADE, type Step } from './steps.ts';
+import { CLASS, GRADE, type Script, type Step } from './steps.ts';
 
 // `quick-courses.ts` has reset the modules, and we need the copies that its command line uses.
 const { BadGrading, NothingToGrade, readResults } = await import('@lockstep/grader');
@@ -28,10 +29,11 @@ export class Teacher {
   flags = '';
   env: Record<string, string> = {};
   labs = term.labs;
-  /** Decides whether a run passes. */
-  passes: (name: string, test: string) => boolean = () => true;
-  /** The messages of all stops so far. */
-  readonly stops: string[] = [];
+  script: Script = () => undefined;
+  /** The teacher presses Ctrl-C when the output has this text. */
+  interruptsAt: string | undefined;
+  /** The messages of all stops and holds so far. */
+  readonly messages: string[] = [];
 
   constructor() {
     vi.spyOn(engine, 'discoverLabs').mockImplementation(async () => this.labs);
@@ -40,14 +42,19 @@ export class Teacher {
       return { ok: true, bundle: { name, hash: hash.digest('hex'), js: '', map: '' } };
     });
     vi.spyOn(engine, 'runJob').mockImplementation(async ({ implementation, runs }, onRow) => {
-      const rows = runs.map(({ test, seed }) =>
-        makeRow(test, seed, this.passes(implementation.name, test) ? { reached } : 'fail'),
+      const rows = runs.map((run) =>
+        makeRow(run.test, run.seed, this.script(run, implementation.name) ?? { reached }),
       );
       rows.forEach(onRow);
       return { rows, defects: [] };
     });
+    vi.spyOn(engine, 'runIdentity').mockResolvedValue('scripted');
+    // Waiting for the disk would take a fifth of the time.
+    vi.spyOn(fs, 'fsyncSync').mockReturnValue();
+    syncBuiltinESMExports();
     onTestFinished(() => {
       vi.restoreAllMocks();
+      syncBuiltinESMExports();
       vi.unstubAllGlobals();
       vi.useRealTimers();
       rmSync(this.folder, { recursive: true });
@@ -84,7 +91,10 @@ export class Teacher {
   run(line = `${this.command} ${this.flags}`): Promise<Outcome> {
     const words = line.match(/"[^"]*"|\S+/g) ?? [];
     const args = words.map((word) => word.replaceAll('"', ''));
-    return cli.lockstep(args, { cwd: this.folder, env: this.env });
+    const onOutput = (text: string, interrupt: () => void): void => {
+      if (this.interruptsAt !== undefined && text.includes(this.interruptsAt)) interrupt();
+    };
+    return cli.lockstep(args, { cwd: this.folder, env: this.env, onOutput });
   }
 
   async succeeds(line?: string): Promise<Outcome> {
@@ -97,13 +107,19 @@ export class Teacher {
     const { status, err } = await this.run();
     expect(err, err).toContain(says);
     expect(status, err).toBe(2);
-    this.stops.push(err);
+    this.messages.push(err);
   }
 
-  /** Returns a text as it is. For a pattern, copies its group or its match from the last stop's message. */
+  async isTold(says: string): Promise<void> {
+    const { out, err } = await this.run();
+    expect(out + err, out + err).toContain(says);
+    this.messages.push(out + err);
+  }
+
+  /** Returns a text as it is. For a pattern, copies its group or its match from the last message. */
   copy(text: string | RegExp): string {
     if (typeof text === 'string') return text;
-    const message = this.stops.at(-1) ?? '';
+    const message = this.messages.at(-1) ?? '';
     expect(message).toMatch(text);
     return text.exec(message)?.at(-1) ?? '';
   }
