@@ -87,7 +87,7 @@ Bo Berg,bob,S,3,,,60,12
   });
 });
 
-test("Canvas's 0 for missing work gives way when the work arrives, by itself if an export saw the 0 before", async () => {
+test("work that arrives replaces Canvas's 0, without a flag if an export saw the 0 before", async () => {
   await teacher.does([
     { 'roster.csv': CANVAS.replace('bob,S,', 'bob,S,0') },
     move('class/bob', 'mail/bob'),

@@ -77,7 +77,16 @@ const lateOnMoodle = (ann: string, bo: string): Step => [
 /** Canvas's JSON has a late time for Bo, but doesn't count it as late. */
 const UNMARKED = [
   NO_TIME,
-  { 'a.json': JSON.stringify([{ user_id: 'bob', submitted_at: '2020-10-02T11:00:00Z', seconds_late: 0 }]) },
+  {
+    'a.json': JSON.stringify([
+      {
+        user_id: 'bob',
+        submitted_at: '2020-10-02T11:00:00Z',
+        cached_due_date: '2020-10-01T12:00:00Z',
+        seconds_late: 0,
+      },
+    ]),
+  },
   own('roster: { file: [a.json, a.csv] }'),
 ];
 
@@ -86,12 +95,17 @@ const ON_GRADESCOPE = [
   NO_TIME,
   move('class/bob', 'class/submission_1'),
   {
-    'class/submission_metadata.yml': `submission_1:\n  :submitters:\n  - :sid: bob\n  :created_at: ${A_DAY_LATE}:00.000000000 Z\n`,
+    'class/submission_metadata.yml':
+      'submission_1:\n  :submitters:\n  - :sid: bob\n' + `  :created_at: ${A_DAY_LATE}:00.000000000 Z\n`,
   },
 ];
+
+/** Gradescope's scores, with Bo's lateness and the number of his submission. */
 const scores = (lateness: string, id = 1): Step => [
   {
-    'scores.csv': `SID,Name,Status,Submission ID,Submission Time,Lateness (H:M:S)\nbob,Bo Berg,Graded,${id},${A_DAY_LATE}:00 +0000,${lateness}\n`,
+    'scores.csv':
+      'SID,Name,Status,Submission ID,Submission Time,Lateness (H:M:S)\n' +
+      `bob,Bo Berg,Graded,${id},${A_DAY_LATE}:00 +0000,${lateness}\n`,
   },
   own('roster: { file: [scores.csv, a.csv] }'),
 ];

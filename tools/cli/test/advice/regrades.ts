@@ -1,4 +1,5 @@
 /* The stops that protect a graded class, the term's late days, and what students were told. */
+import { onMoodle, worksheet } from './platforms.ts';
 import {
   add,
   asTeam,
@@ -32,6 +33,23 @@ const FIXED = [{ 'fixed/raft.ts': codeOf('fixed') }, from('fixed')];
 const NEW_SECRET = [set('secret: { file: private/secret }'), { 'private/secret': 'sixteen characters' }];
 /** Bo is a day late, and the term has two free days. */
 const WITH_LATE_DAYS = [set('termLateDays: { days: 2 }'), edit('a.csv', 'bob,2020-10-01', 'bob,2020-10-02')];
+
+const withoutEmails = (sheet: string): string => sheet.replace(/Email address,|[\w.]+@[\w.]+,/g, '');
+
+/** The class is a day late on Moodle, whose worksheets have no emails. `next` has the second assignment's work. */
+const LATE_WITHOUT_EMAILS = [
+  set('termLateDays: { days: 2 }'),
+  onMoodle({ first: 21 }),
+  move('class', 'next'),
+  {
+    'class/Ann Ames_11_assignsubmission_file/raft.ts': codeOf('ann'),
+    'class/Bo Berg_12_assignsubmission_file/raft.ts': codeOf('bob'),
+    'a.csv': withoutEmails(worksheet())
+      .replaceAll('grading', 'grading - 23 hours late')
+      .replaceAll('Thursday, 1', 'Friday, 2'),
+    'b.csv': withoutEmails(worksheet({ first: 21 })).replaceAll('Thursday, 1', 'Thursday, 8'),
+  },
+];
 
 /** Without assignments, the settings list the folders of the term. */
 const IN_FOLDERS = withoutAssignments(
@@ -192,6 +210,11 @@ export const IN_LATE_DAYS: readonly Stop[] = [
       wants(GRADE_B),
     ],
     { 'roster.csv': 'id,name,login\nann,Ann Ames,\nbob,Bo Berg,s18\n' },
+  ],
+  [
+    'The worksheet has no emails',
+    [LATE_WITHOUT_EMAILS, GRADED, wants(GRADE_B), from('next')],
+    [{ 'roster.csv': 'id,name\nann,Ann Ames\nbob,Bo Berg' }, set('roster: { file: roster.csv }'), GRADED],
   ],
   [
     'are out of date for',

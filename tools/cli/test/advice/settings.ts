@@ -27,6 +27,7 @@ import {
 } from './steps.ts';
 
 const TEST = 'raft/A/re-election';
+const TIMES = 'roster: { file: [roster.csv, old/a.csv] }';
 const SECRET = set('secret: { file: private/secret }');
 const LONG_SECRET = { 'private/secret': 'sixteen characters' };
 const DROP_HIDDEN = [own('drop: [TEST]'), edit('grading.yaml', 'TEST', /hidden test (\S+)/)];
@@ -149,15 +150,13 @@ export const IN_SETTINGS: readonly Stop[] = [
   [
     "don't apply to it: lastDay. Repeat them",
     withoutAssignments(
-      `late: { ${DUE}, lastDay: 3 }, roster: { file: [roster.csv, old/a.csv] }, labs: { raft: { late: { ${DUE}, penaltyPerHour: 1 } } }`,
+      `late: { ${DUE}, lastDay: 3 }, ${TIMES}, labs: { raft: { late: { ${DUE}, penaltyPerHour: 1 } } }`,
     ),
     set('lastDay: 3', 'labs', 'raft', 'late'),
   ],
   [
     "don't apply to it: penaltyPerHour. Repeat them",
-    withoutAssignments(
-      `late: { ${DUE}, penaltyPerHour: 1 }, roster: { file: [roster.csv, old/a.csv] }, labs: { raft: { late: { ${DUE} } } }`,
-    ),
+    withoutAssignments(`late: { ${DUE}, penaltyPerHour: 1 }, ${TIMES}, labs: { raft: { late: { ${DUE} } } }`),
     set('penaltyPerHour: 1', 'labs', 'raft', 'late'),
   ],
   [

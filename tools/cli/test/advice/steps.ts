@@ -4,9 +4,9 @@ import { strToU8, zipSync } from 'fflate';
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect } from 'vitest';
-import { parse, stringify } from 'yaml';
 import { Clone } from '../../../grader/test/clone.ts';
 import type { Outcome } from '../../../grader/test/helpers.ts';
+import { patchYaml } from '../../../grader/test/patch-yaml.ts';
 import type { Teacher } from './teacher.ts';
 
 /** Texts by their paths. */
@@ -97,24 +97,10 @@ export function zipOf(files: Files): Buffer {
   return Buffer.from(zipSync(Object.fromEntries(entries), { level: 0 }));
 }
 
-function isMap(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-function merged(base: unknown, patch: unknown): unknown {
-  if (!isMap(base) || !isMap(patch)) return patch;
-  const changed = Object.entries(patch).map(([key, value]) => [key, merged(base[key], value)] as const);
-  const all = Object.entries({ ...base, ...Object.fromEntries(changed) });
-  return Object.fromEntries(all.filter(([, value]) => value !== null));
-}
-
 /** Adds YAML to the settings, at the top or under these keys. `null` removes a setting. */
 export function set(yaml: Typed, ...keys: string[]): Step {
-  return (teacher) => {
-    const typed: unknown = parse(`{ ${teacher.copy(yaml)} }`);
-    const patch = keys.reduceRight((inner, key) => ({ [key]: inner }), typed);
-    teacher.write({ 'grading.yaml': stringify(merged(parse(teacher.read('grading.yaml')), patch)) });
-  };
+  return (teacher) =>
+    teacher.write({ 'grading.yaml': patchYaml(teacher.read('grading.yaml'), teacher.copy(yaml), keys) });
 }
 
 /** Adds YAML to the settings of lab3a. */
