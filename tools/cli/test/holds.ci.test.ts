@@ -12,7 +12,7 @@ test.for(HOLDS)(
     const assignment = /lab3\w/.exec(teacher.command)?.[0];
     const grades = (): (number | string)[] => Object.values(teacher.grades(`results/${assignment}`));
     await teacher.isTold(says);
-    expect(grades()).toContain(reason);
+    expect(grades().join().split(',')).toContain(reason);
 
     await teacher.does(remedy);
     await teacher.succeeds();

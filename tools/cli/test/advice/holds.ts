@@ -1,6 +1,6 @@
 /* The reasons to hold a grade. A reason has several rows if its advice depends on the platform or on the cause. */
 import type { HoldReason } from '@lockstep/grader';
-import { statSync } from 'node:fs';
+import { renameSync, statSync, writeFileSync } from 'node:fs';
 import { vi } from 'vitest';
 import { Clone } from '../../../grader/test/clone.ts';
 import { CANVAS_FILES, inFolder, onMoodle, withCanvasIds, worksheet } from './platforms.ts';
@@ -74,30 +74,39 @@ const lateOnMoodle = (ann: string, bo: string): Step => [
   edit('a.csv', /(?<=Berg.*grading)/, ' - 1 hour late'),
 ];
 
-/** Canvas's JSON has a late time for Bo, but doesn't count it as late. */
-const UNMARKED = [
-  NO_TIME,
-  {
-    'a.json': JSON.stringify([
-      {
-        user_id: 'bob',
-        submitted_at: '2020-10-02T11:00:00Z',
-        cached_due_date: '2020-10-01T12:00:00Z',
-        seconds_late: 0,
-      },
-    ]),
-  },
-  own('roster: { file: [a.json, a.csv] }'),
+/** Canvas's JSON says that Bo handed in a day late, and counts this many seconds. */
+function onCanvasLateBy(seconds: number): Step {
+  const times = { submitted_at: '2020-10-02T11:00:00Z', cached_due_date: '2020-10-01T12:00:00Z' };
+  const list = JSON.stringify([{ user_id: 'bob', ...times, seconds_late: seconds }]);
+  return [NO_TIME, { 'a.json': list }, own('roster: { file: [a.json, a.csv] }')];
+}
+
+/** Bo is two days late. Moodle has granted him one day, and so has the teacher's list. */
+const TWO_EXTENSIONS = [
+  edit('a.csv', /(?<=Berg.*)Thursday, 1/, 'Saturday, 3'),
+  edit(
+    'a.csv',
+    /(?<=Berg.*)Submitted for grading/,
+    '"Submitted for grading - 23 hours late - Extension granted until: 2 October 2020, 12:00 PM"',
+  ),
+  { 'c.csv': 'email,extra days\nbo.berg@example.edu,1' },
+  own('roster: { file: [a.csv, c.csv] }'),
 ];
+
+const garbledIn = (folder: string): Buffer =>
+  Buffer.concat([Buffer.from(folder), Buffer.from('/class/bob/r\xe4ft.ts', 'latin1')]);
+const garbledUpload: Step = [
+  { 'class/bob/notes.txt': '' },
+  (teacher) => writeFileSync(garbledIn(teacher.folder), codeOf('bob')),
+];
+
+const METADATA = `submission_1:\n  :submitters:\n  - :sid: bob\n  :created_at: ${A_DAY_LATE}:00.000000000 Z\n`;
 
 /** Bo hands in a day late on Gradescope. */
 const ON_GRADESCOPE = [
   NO_TIME,
   move('class/bob', 'class/submission_1'),
-  {
-    'class/submission_metadata.yml':
-      'submission_1:\n  :submitters:\n  - :sid: bob\n' + `  :created_at: ${A_DAY_LATE}:00.000000000 Z\n`,
-  },
+  { 'class/submission_metadata.yml': METADATA },
 ];
 
 /** Gradescope's scores, with Bo's lateness and the number of his submission. */
@@ -166,6 +175,13 @@ export const HOLDS: readonly Held[] = [
     10,
   ],
   [
+    'unclear-owner',
+    'Export the submissions again',
+    [ON_GRADESCOPE, { 'class/submission_metadata.yml': 'submission_1: [' }],
+    [{ 'class/submission_metadata.yml': METADATA }, scores('23:00:00')],
+    9,
+  ],
+  [
     'several-submissions',
     "out of the class's folder",
     { 'class/bob_final/raft.ts': codeOf('final') },
@@ -195,6 +211,7 @@ export const HOLDS: readonly Held[] = [
     add('a.csv', 'bob,1'),
     10,
   ],
+  ['missing', 'copy it from the earlier download', [NO_WORK, withStatus('Reopened')], WORK_ARRIVES, 10],
   [
     'broken-upload',
     'put it back',
@@ -225,6 +242,13 @@ export const HOLDS: readonly Held[] = [
     'Replace the submission',
     [move('class/bob', 'mail/bob'), { 'class/bob.rar': 'packed' }],
     [remove('class/bob.rar'), move('mail/bob', 'class/bob')],
+    10,
+  ],
+  [
+    'unreadable',
+    'or rename it',
+    [move('class/bob', 'mail/bob'), garbledUpload],
+    (teacher) => renameSync(garbledIn(teacher.folder), teacher.in('class/bob/raft.ts')),
     10,
   ],
   [
@@ -290,7 +314,7 @@ export const HOLDS: readonly Held[] = [
   [
     'disputed-lateness',
     'If the student has their own due date',
-    UNMARKED,
+    onCanvasLateBy(0),
     [edit('a.csv', 'extra days', 'extension'), typed('', '2020-10-02 12:00')],
     10,
   ],
@@ -299,6 +323,14 @@ export const HOLDS: readonly Held[] = [
     'Grant the extension on the platform',
     [LATE_ON_CANVAS, set('deductedBy: platform', 'late'), typed(A_DAY_LATE, '1')],
     ON_CANVAS,
+    10,
+  ],
+  ['disputed-lateness', 'of a later list', onCanvasLateBy(3 * 86_400), typed('2020-10-04 12:00'), 7],
+  [
+    'disputed-lateness',
+    'replace the days in your list with the new deadline',
+    [onMoodle(), TWO_EXTENSIONS],
+    edit('c.csv', ',1', ',2020-10-03 12:00'),
     10,
   ],
   ['unknown-extensions', '"Download Grades"', ON_GRADESCOPE, scores('23:00:00'), 9],
