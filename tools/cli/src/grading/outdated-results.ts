@@ -131,7 +131,11 @@ function narrowed(read: ReadConfig, { folder, results }: Graded): ReadConfig {
   if (assignments === undefined) return read;
   const name = results.assignment ?? results.labs.map(({ id }) => id).join(', ');
   const own = assignments.find((one) => one.results === folder.origin) ?? findAssignment(assignments, name);
-  if (own === undefined) throw new BadGrading(`The settings have no assignment "${name}".`);
+  if (own === undefined)
+    throw new BadGrading(
+      `The settings have no assignment "${name}". If you renamed it, name its folder under its "results". ` +
+        'Otherwise, add --as-graded.',
+    );
   return forAssignment(read, own);
 }
 

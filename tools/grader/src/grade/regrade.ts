@@ -86,7 +86,9 @@ export class Regrade {
     const where = relative(process.cwd(), path) || '.';
     const areStudents = this.#students !== undefined;
     if (areStudents && isUnreadable)
-      throw new BadGrading(`The results in ${where} cannot be read, so single students cannot be updated.`);
+      throw new BadGrading(
+        `The results in ${where} cannot be read, so single students cannot be updated. Grade the whole class again.`,
+      );
     if (results === undefined || !(areStudents || (isClass(results) && areNamedAlone(this.#found))))
       return [];
     const difference = differenceOf(results, this.#header);

@@ -32,7 +32,8 @@ function toClassroom50(input: ExportInput): Exported {
   if (refusal !== undefined) throw new BadGrading(refusal);
   if (shortPoints(row.points) > shortPoints(row.possible))
     throw new BadGrading(
-      `Classroom 50 doesn't allow extra credit, so it can't take ${row.points} of ${row.possible} points.`,
+      `Classroom 50 doesn't allow extra credit, so it can't take ${row.points} of ${row.possible} points. ` +
+        'Lower the override, and grade again with --confirm-changes.',
     );
   const missing = Object.values(IDENTITY).filter((name) => (env[name] ?? '') === '');
   if (missing.length > 0) {

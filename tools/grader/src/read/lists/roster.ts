@@ -333,7 +333,8 @@ export function timesOf(
     throw new BadGrading(`${where}: "${extra}" isn't a number of extra days.${adviceOnAmount(extra)}`);
   if (extraDays > 0 && /hours|\bhrs\b|\(h\)/i.test(at.extraDays ?? ''))
     throw new BadGrading(
-      `${where}: an extension can't be in hours. Name the column "extra days", and give days or the new date and time.`,
+      `${where}: an extension can't be in hours. Name the column "extra days", and give days or the new date and ` +
+        'time. Then remove "extraDays" from "columns" in grading.yaml.',
     );
   const dueDate = cell(row, at.dueDate);
   // In Moodle, an extension replaces the due date. Extra days count from the class's due date.
