@@ -1,0 +1,74 @@
+/*
+ * Draws what really happened in a term, derives the platform's files from it, and plays the teacher. A grade may be
+ * held, but a settled one must be the truth, and so must the gradebook. A command may stop only after a teacher's
+ * mistake, or where the guide asks for a confirmation.
+ *
+ * `LOCKSTEP_SEED` picks one term by its number. `LOCKSTEP_SEEDS` sets how many there are, from `LOCKSTEP_FIRST_SEED` on.
+ */
+import { existsSync, mkdtempDisposableSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { seedsFrom } from '../../../../test-harness/runner/src/vitest/suite-tests.ts';
+import { drawTerm } from './history.ts';
+import { Fault, Teacher } from './teacher.ts';
+import { useToyEngine } from './toy-engine.ts';
+
+/** The grader flushes each file, which would take much of the time on a disk. */
+const SCRATCH = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
+
+const SAMPLE = 30;
+const FULL_SAMPLE = 500;
+
+/** A sample that lacks one of these shows nothing about it. */
+const COVERED = [
+  ...['Canvas', 'Canvas with JSON', 'Moodle', 'Gradescope', 'Git'].map((platform) => `settled: ${platform}`),
+  'settled: a penalty',
+  'settled: a second attempt',
+  'settled: a confirmed 0',
+  'settled: an override',
+  'settled: an extension',
+  'settled: a standing extension',
+  'settled: a later section',
+  'settled: a newcomer',
+  'settled: a change of the clocks',
+  'held: missing',
+  'held: broken-upload',
+  'imported: deducted by lockstep',
+  'imported: deducted by platform',
+  'imported: deducted by unsaid',
+  'drawn: a regrade with new work only',
+  'drawn: a regrade with new lists only',
+  'drawn: a download that lacks a student',
+  'drawn: a profile in another zone',
+  'drawn: an override of a student who has left',
+];
+
+test('no settled or imported grade differs from the truth, and an ordinary term meets no stop', async () => {
+  vi.useFakeTimers({ toFake: ['Date'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const engine = useToyEngine();
+  const size = process.env['LOCKSTEP_FULL'] === '1' ? FULL_SAMPLE : SAMPLE;
+  const seeds = seedsFrom({ ...process.env, LOCKSTEP_SEEDS: process.env['LOCKSTEP_SEEDS'] || String(size) });
+  const events: string[] = [];
+  const faults: string[] = [];
+  for (const seed of seeds) {
+    using folder = mkdtempDisposableSync(join(SCRATCH, 'lockstep-term-'));
+    const term = drawTerm(Number(seed));
+    try {
+      await new Teacher(term, folder.path, (event) => events.push(event)).teach();
+    } catch (error) {
+      if (!(error instanceof Fault)) throw new Error(`The term of seed ${seed} crashed.`, { cause: error });
+      faults.push(`seed ${seed}, ${term.platform}, ${error.kind}: ${error.message}`);
+    }
+    engine.jobs.length = 0;
+  }
+  expect(faults).toEqual([]);
+
+  if (seeds.length < SAMPLE) return;
+  expect(COVERED.filter((event) => !events.includes(event))).toEqual([]);
+  // A grader that holds every grade would never be wrong.
+  const held = events.filter((event) => event.startsWith('held'));
+  const settled = events.filter((event) => event === 'settled');
+  expect(settled.length).toBeGreaterThan(2 * held.length);
+});
