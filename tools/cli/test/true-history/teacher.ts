@@ -272,6 +272,8 @@ export class Teacher {
       const filesAt = Math.min(folder.listAt(assignment), folder.workAt(assignment));
       const isUnlisted = platform === 'Moodle' && (own.upload?.at ?? 0) > filesAt;
       const mayBeLeftOut = (deductedBy === 'unsaid' && isLate) || isUnlisted || site.hasMistake;
+      // An override settles the doubt about an extension that the platform lacks, so the platform's deadline counts.
+      if (!site.hasExtensions && this.#overridden.has(one.work)) continue;
       if (shown === inGradebook || (!isImported && mayBeLeftOut)) continue;
       const message = `${this.#about(one)} has ${shown} in the gradebook, not ${inGradebook}.\n${seen.text}`;
       throw new Fault(isImported ? 'wrong import' : 'not imported', message);
