@@ -24,7 +24,7 @@ export interface Downloads {
     readonly text: (site: Site, assignment: Assignment, at: number) => string;
   };
   /** The contents of the zip. Git has clones instead. */
-  readonly work?: (site: Site, class_: readonly HandedIn[]) => Files;
+  readonly work?: (site: Site, uploads: readonly HandedIn[]) => Files;
 }
 
 /** The scripted engine reads a run's outcome from this text. */
@@ -87,12 +87,12 @@ function canvasSubmissions(site: Site, assignment: Assignment, at: number): stri
   return JSON.stringify(submissions);
 }
 
-function canvasWork(site: Site, class_: readonly HandedIn[]): Files {
+function canvasWork(site: Site, uploads: readonly HandedIn[]): Files {
   const nameOf = (one: HandedIn): string => {
     const [{ student }, mark] = [one.work, site.lateBy(one, one.upload) > 0 ? '_LATE' : ''];
     return `example${loginOf(student)}${mark}_${canvasId(student)}_${one.upload.number}_toy.ts`;
   };
-  return Object.fromEntries(class_.map((one) => [nameOf(one), codeOf(one.upload)]));
+  return Object.fromEntries(uploads.map((one) => [nameOf(one), codeOf(one.upload)]));
 }
 
 const MOODLE_DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full', timeZone: 'UTC' });
@@ -140,10 +140,10 @@ function moodleWorksheet(site: Site, assignment: Assignment, at: number): string
   );
 }
 
-function moodleWork(_: Site, class_: readonly HandedIn[]): Files {
+function moodleWork(_: Site, uploads: readonly HandedIn[]): Files {
   const nameOf = (one: Case): string =>
     `${fullName(one.work.student)}_${moodleId(one)}_assignsubmission_file`;
-  return Object.fromEntries(class_.map((one) => [`${nameOf(one)}/toy.ts`, codeOf(one.upload)]));
+  return Object.fromEntries(uploads.map((one) => [`${nameOf(one)}/toy.ts`, codeOf(one.upload)]));
 }
 
 function gradescopeScores(site: Site, assignment: Assignment, at: number): string {
@@ -161,7 +161,7 @@ function gradescopeScores(site: Site, assignment: Assignment, at: number): strin
   );
 }
 
-function gradescopeWork(_: Site, class_: readonly HandedIn[]): Files {
+function gradescopeWork(_: Site, uploads: readonly HandedIn[]): Files {
   const describe = ({ work: { student }, upload }: HandedIn): string => `submission_${upload.number}:
   :submitters:
   - :name: ${fullName(student)}
@@ -170,8 +170,10 @@ function gradescopeWork(_: Site, class_: readonly HandedIn[]): Files {
   :created_at: ${localTime(upload.at, 'UTC')}.000000000 Z
 `;
   return {
-    ...Object.fromEntries(class_.map(({ upload }) => [`submission_${upload.number}/toy.ts`, codeOf(upload)])),
-    'submission_metadata.yml': class_.map(describe).join(''),
+    ...Object.fromEntries(
+      uploads.map(({ upload }) => [`submission_${upload.number}/toy.ts`, codeOf(upload)]),
+    ),
+    'submission_metadata.yml': uploads.map(describe).join(''),
   };
 }
 

@@ -3,15 +3,16 @@
  * held, but a settled one must be the truth, and so must the gradebook. A command may stop only after a teacher's
  * mistake, or where the guide asks for a confirmation.
  *
- * `LOCKSTEP_SEED` picks one term by its number. `LOCKSTEP_SEEDS` sets how many there are, from `LOCKSTEP_FIRST_SEED` on.
+ * `LOCKSTEP_SEED` picks a term by its number. `LOCKSTEP_SEEDS` sets how many, from `LOCKSTEP_FIRST_SEED` on.
  */
 import { existsSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { seedsFrom } from '../../../../test-harness/runner/src/vitest/suite-tests.ts';
+import { Events, Fault } from './audit.ts';
 import { drawTerm } from './history.ts';
-import { Fault, Teacher } from './teacher.ts';
+import { Teacher } from './teacher.ts';
 import { useToyEngine } from './toy-engine.ts';
 
 /** The grader flushes each file, which would take much of the time on a disk. */
@@ -50,13 +51,13 @@ test('no settled or imported grade differs from the truth, and an ordinary term 
   const engine = useToyEngine();
   const size = process.env['LOCKSTEP_FULL'] === '1' ? FULL_SAMPLE : SAMPLE;
   const seeds = seedsFrom({ ...process.env, LOCKSTEP_SEEDS: process.env['LOCKSTEP_SEEDS'] || String(size) });
-  const events: string[] = [];
+  const events = new Events();
   const faults: string[] = [];
   for (const seed of seeds) {
     using folder = mkdtempDisposableSync(join(SCRATCH, 'lockstep-term-'));
     const term = drawTerm(Number(seed));
     try {
-      await new Teacher(term, folder.path, (event) => events.push(event)).teach();
+      await new Teacher(term, folder.path, events).teach();
     } catch (error) {
       if (!(error instanceof Fault)) throw new Error(`The term of seed ${seed} crashed.`, { cause: error });
       faults.push(`seed ${seed}, ${term.platform}, ${error.kind}: ${error.message}`);
@@ -66,9 +67,9 @@ test('no settled or imported grade differs from the truth, and an ordinary term 
   expect(faults).toEqual([]);
 
   if (seeds.length < SAMPLE) return;
-  expect(COVERED.filter((event) => !events.includes(event))).toEqual([]);
+  expect(COVERED.filter((event) => !events.all.includes(event))).toEqual([]);
   // A grader that holds every grade would never be wrong.
-  const held = events.filter((event) => event.startsWith('held'));
-  const settled = events.filter((event) => event === 'settled');
+  const held = events.all.filter((event) => event.startsWith('held'));
+  const settled = events.all.filter((event) => event === 'settled');
   expect(settled.length).toBeGreaterThan(2 * held.length);
 });
