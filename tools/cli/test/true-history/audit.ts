@@ -154,7 +154,9 @@ export class Audit {
     const mayLoseTwice = term.deductedBy === 'unsaid' && uploadedAt > deadlineOf(one, now).epochMilliseconds;
     const filesAt = Math.min(this.#folder.listAt(assignment), this.#folder.workAt(assignment));
     const isNewerThanFiles = term.platform === 'Moodle' && uploadedAt > filesAt;
-    return mayLoseTwice || isNewerThanFiles || this.#site.hasMistake;
+    const download = assignment.sessions.find(({ at }) => at === this.#folder.workAt(assignment));
+    const isLacking = download?.lacks === one.work.student;
+    return mayLoseTwice || isNewerThanFiles || isLacking || this.#site.hasMistake;
   }
 
   /** The export `csv` has the points of the settled grades, and no others. */

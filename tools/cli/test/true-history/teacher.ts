@@ -89,8 +89,10 @@ export class Teacher {
       this.#folder.vouchedFor.add(assignment);
       outcome = await orStop(this.#grade(assignment));
     }
-    if (outcome instanceof UsageError && this.#hasMostlyNewCode(assignment)) {
-      this.#events.all.push('stop: mostly new code');
+    // Correcting the profile's zone moves the listed extensions, which may then seem shorter.
+    const hasMovedTimes = this.#term.wrongZone !== undefined && !this.#site.hasMistake;
+    if (outcome instanceof UsageError && (hasMovedTimes || this.#hasMostlyNewCode(assignment))) {
+      this.#events.all.push('stop: changes to confirm');
       return this.#grade(assignment, { confirmChanges: true });
     }
     if (outcome instanceof UsageError) throw outcome;
