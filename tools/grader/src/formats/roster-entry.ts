@@ -60,6 +60,8 @@ export interface RosterEntry extends Person, Extension {
   readonly place?: string;
   /** Set if the student is missing from the first list. A `supplement` only adds times, extensions or groups. */
   readonly onlyIn?: 'class list' | 'supplement';
+  /** Set if only the term's results still have the student. */
+  readonly hasLeft?: true;
   /** The indexes of the student's rows, counted from 0 below the header. */
   readonly rows: readonly number[];
 }

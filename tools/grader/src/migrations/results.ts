@@ -201,7 +201,9 @@ function withAbsences(results: OldResults): OldResults {
 function withTodaysReasons(results: OldResults): OldResults {
   const upgradeHold = (old: Hold, { labs }: OldScore): Hold => {
     const reason: string = old.reason;
-    const isGone = reason === 'outdated-download' && labs.every(({ hash }) => hash === undefined);
+    // Today's holds have claims, and may be about work that doesn't build.
+    const hasNoCode = old.claims === undefined && labs.every(({ hash }) => hash === undefined);
+    const isGone = reason === 'outdated-download' && hasNoCode;
     if (reason === 'partial-download') return { ...old, ...hold('missing', old.text), claims: [] };
     if (reason !== 'maybe-handed-in' && !isGone) return old;
     return {

@@ -65,7 +65,7 @@ export function checkLists(
 export function refuseUnknownStudents({ identities, absent }: MatchedClass): void {
   const unknown = absent
     .flatMap(({ identity }) => identity.entries)
-    .filter(({ onlyIn }) => onlyIn === 'supplement');
+    .filter(({ onlyIn, hasLeft }) => onlyIn === 'supplement' && hasLeft !== true);
   const [line] = unknown.filter(isException);
   if (line === undefined) return;
   const known = [...identities.values(), ...absent.map(({ identity }) => identity)].filter(

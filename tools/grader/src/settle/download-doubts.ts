@@ -22,7 +22,7 @@ export function doubtOnDownload(
   shiftMs = 0,
 ): Hold[] {
   if (earlier === undefined || !entries.some(hasReportedTime)) return [];
-  if (!hasCode(row) || workOf(row) !== workOf(earlier)) return [];
+  if (!hasSameUpload(row, earlier)) return [];
   // The last grading already had the upload that the list now reports.
   if (earlier.listedUpload?.newer !== undefined && earlier.accepted?.['marked-late'] === undefined) return [];
   const { handedInAt = '' } = row;
@@ -33,6 +33,14 @@ export function doubtOnDownload(
   return hasMoved
     ? [{ ...hold('outdated-download', text), claims: [claim('time', 'list', handedInAt)] }]
     : [];
+}
+
+/** Work that doesn't build has no code to compare, so its files are compared. */
+function hasSameUpload(row: SubmissionResult, earlier: SubmissionResult): boolean {
+  if (workOf(row) !== workOf(earlier)) return false;
+  if (hasCode(row)) return true;
+  const files = row.isAbsent === true ? undefined : row.listedUpload?.files;
+  return files !== undefined && files.join() === earlier.listedUpload?.files.join();
 }
 
 /** No two time zones are further apart. */
@@ -55,8 +63,10 @@ export function shiftOf(moves: readonly number[]): number {
  */
 export function doubtsOnBrokenUpload(row: SubmissionResult, earlier: SubmissionResult | undefined): Hold[] {
   if (earlier === undefined) return [];
-  // A grade that only waits for a person's points has settled those of its tests.
-  const hadNoDoubt = (earlier.holds ?? []).every(({ reason }) => reason === 'manual-points');
+  // A grade that only waits for a person's points, or for the upload that a list reports, keeps its tests' points.
+  const hadNoDoubt = (earlier.holds ?? []).every(({ reason }) =>
+    ['manual-points', 'outdated-download', 'class-list'].includes(reason),
+  );
   return row.labs.flatMap((result) => {
     const { lab, status, points, hash, needsReview } = result;
     const isUnbuilt = status === 'refused' || status === 'missing';

@@ -63,8 +63,8 @@ export class ClassSettler {
     // The platform's list forgets the upload of a student who has left, or whose attempt was reopened.
     const isForgotten = hasLeft || identity.entries.some(({ presence }) => presence?.state === 'reopened');
     const today = this.#listed(submission, identity);
-    const kept =
-      today === undefined && isForgotten && earlier ? listedBefore(submission, earlier) : undefined;
+    const isKept = today === undefined && isForgotten && earlier !== undefined && !hasDoubtfulTime(earlier);
+    const kept = isKept ? listedBefore(submission, earlier) : undefined;
     const hasOtherCode =
       earlier !== undefined &&
       hasCode(earlier) &&
@@ -144,6 +144,11 @@ export class ClassSettler {
     if (named !== undefined && isTheirs(named)) return named;
     return this.#earlier.find(isTheirs) ?? named;
   }
+}
+
+/** The claim that disputed a time goes with the student's line, so such a time can't be kept. */
+function hasDoubtfulTime({ holds = [] }: SubmissionResult): boolean {
+  return holds.some(({ reason }) => ['disputed-lateness', 'marked-late', 'no-time'].includes(reason));
 }
 
 /** Only the class list connects a student's several ids. Once it lacks them, the row has to keep them. */

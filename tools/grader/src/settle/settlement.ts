@@ -25,9 +25,10 @@ import { needOf, spendDays, type Need } from '../time/term-needs.ts';
 import { keysOfRow } from '../formats/row-names.ts';
 import { isManual, worthOf } from './override-worth.ts';
 import { misfitOverrides, outdatedOverrides, unansweredBy } from './override-doubts.ts';
-import { doubtOnDownload, doubtOnEarlyDownload, doubtsOnBrokenUpload } from './download-doubts.ts';
+import { doubtOnDownload, doubtOnEarlyDownload, doubtsOnBrokenUpload, hasCode } from './download-doubts.ts';
 import { withMissing } from './missing-work.ts';
 import { doubtsOnDeadline } from '../reconcile/deadline-doubts.ts';
+import { hasUnknownSection } from '../read/lists/sections.ts';
 import { doubtsOnTime } from '../reconcile/time-doubts.ts';
 import { situationsOf, standingsOf, type Standing } from './situation.ts';
 import { doubtOnOthers, isMoot, isOverridden } from './work-doubts.ts';
@@ -188,6 +189,7 @@ export class Settlement {
         doubtOnEarlyDownload(row, this.#handin.downloadedMs, this.#ownPolicy(policy), nowMs),
       ),
       ...this.#doubtsOnTime(row),
+      ...this.#doubtOnSection(row),
       ...this.#doubtOnTermDays(),
       ...misfitOverrides(this.#share.overrides, row.labs, this.#grading.plans),
     ];
@@ -251,6 +253,17 @@ export class Settlement {
       lastDueMs,
     };
     return [...doubtsOnTime(timing), ...doubtsOnDeadline(timing)];
+  }
+
+  /** A section's due date may save a penalty, or choose a later commit. */
+  #doubtOnSection(row: SubmissionResult): Hold[] {
+    const { roster, commit } = this.#grading;
+    const isPenalized = [row, ...row.labs].some(({ late }) => late !== undefined && late.factor < 1);
+    const matters = hasCode(row) ? isPenalized || commit === 'before-deadline' : row.commit !== undefined;
+    if (!matters || row.override !== undefined || !hasUnknownSection(this.#identity.entries, roster))
+      return [];
+    const text = "The class list doesn't have this student, so their section's due date is unknown.";
+    return [hold('class-list', text, 'Put their line back into the class list, or accept the points.')];
   }
 
   #doubtOnTermDays(): Hold[] {

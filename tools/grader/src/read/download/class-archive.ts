@@ -1,7 +1,7 @@
 import { PastLimit, readLimited } from '@lockstep/files';
 import { isUtf8 } from 'node:buffer';
 import { existsSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { unzipSync, type UnzipFileInfo } from 'fflate/browser';
 import { readExportNames } from '../../platforms/export-names.ts';
 import { platformOfMetadata } from '../../platforms/platforms.ts';
@@ -17,6 +17,13 @@ export function platformOfArchive(path: string): string | undefined {
   const exported = [...readExportNames([...new Set(names.map(([first = '']) => first))]).values()];
   const [first, ...others] = exported;
   return others.some(({ id }) => id !== first?.id) ? first?.platform : undefined;
+}
+
+/** True if a platform named everything in a zip, but not the zip. It's a class's then, even with a single upload. */
+export function hasOnlyUploads(zip: string): boolean {
+  const items = new Set(filesIn(zip).map(({ name }) => name.split('/')[0] ?? ''));
+  const isUpload = readExportNames([basename(zip)]).size > 0;
+  return !isUpload && items.size > 0 && readExportNames([...items]).size === items.size;
 }
 
 /**

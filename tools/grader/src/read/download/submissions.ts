@@ -3,7 +3,7 @@ import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { ARCHIVE_NAME, isIgnored } from '@lockstep/test-harness/load';
 import { isOtherSource, LANGUAGE_FILES, type LabInfo } from '@lockstep/test-harness/runner';
-import { platformOfArchive } from './class-archive.ts';
+import { hasOnlyUploads, platformOfArchive } from './class-archive.ts';
 import { classItems, archiveWithin, ClassFolder, type ClassItem } from './class-folder.ts';
 import { exportNameOf, platformIdOf, readExportNames } from '../../platforms/export-names.ts';
 import type { ExportName } from '../../platforms/platform.ts';
@@ -98,7 +98,7 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
   const stats = lstatSync(absolute, { throwIfNoEntry: false });
   if (stats === undefined) throw new NothingToGrade(`There is no folder or archive ${path}.`);
   if (stats.isFile() && ARCHIVE_NAME.test(path))
-    return platformOfArchive(absolute) === undefined
+    return platformOfArchive(absolute) === undefined && !hasOnlyUploads(absolute)
       ? [alone(absolute)]
       : classIn(unpackClass(absolute), labs);
   if (stats.isFile() && (/\.m?ts$/i.test(path) || isOtherSource(path.toLowerCase())))

@@ -70,7 +70,8 @@ function keysOf({ id, name = id, email = id }: Person): string[] {
 function entryOf(student: Person, { name, students = [], aliases = [] }: SubmissionResult): RosterEntry {
   // A group's row has the aliases of all members, and of the group itself.
   const own = students.length === 1 ? [plainKey(name), ...aliases] : [];
-  return { ...student, keys: new Set([...keysOf(student), ...own]), rows: [], onlyIn: 'supplement' };
+  const keys = new Set([...keysOf(student), ...own]);
+  return { ...student, keys, rows: [], onlyIn: 'supplement', hasLeft: true };
 }
 
 function submissionNames({ out, submissions, corrections }: LeaversInput): Set<string> {

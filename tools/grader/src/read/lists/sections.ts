@@ -69,6 +69,12 @@ export function withSections(
   };
 }
 
+/** True if sections have their own due dates, and the class list that would name these students' section lacks them. */
+export function hasUnknownSection(entries: Roster, roster: Roster): boolean {
+  const isUnlisted = entries.every(({ onlyIn, sections }) => onlyIn !== undefined && sections === undefined);
+  return isUnlisted && roster.some(({ sectionDues }) => sectionDues !== undefined);
+}
+
 function describeEmpty({ place, section }: SectionDue, cells: readonly string[]): string {
   if (cells.length === 0)
     return `${place}: nobody is in the section "${section}". Add a column "section" to the class list.`;

@@ -4,6 +4,7 @@ import { linesAbout, listDigests } from '../../reconcile/list-digests.ts';
 import { fullName } from '../../formats/row-names.ts';
 import type { Grading } from '../../read/grading.ts';
 import type { Override } from '../../read/lists/overrides.ts';
+import { hasUnknownSection } from '../../read/lists/sections.ts';
 import type { SubmissionResult } from '../../formats/results.ts';
 import type { RosterEntry } from '../../formats/roster-entry.ts';
 import { deadlineOf, lateness, timeLate, type Lateness } from '../../time/late.ts';
@@ -59,6 +60,8 @@ function lostExtension(
   now: Grading,
   gradedMs: number,
 ): string[] {
+  // The grade is held if the section matters.
+  if (hasUnknownSection(entries, now.roster)) return [];
   const subject = `the extension of ${fullName(row)}`;
   return now.plans.flatMap(({ lab, late: policy = now.late }) => {
     if (policy === undefined) return [];
