@@ -135,8 +135,6 @@ export class Audit {
           `${about(one, now)} was exported without a grade for the last upload.`,
         );
       if (!isCurrent || (!isImported && this.#mayBeLeftOut(own, now))) continue;
-      // An override settles the doubt about an extension that the platform lacks, so the platform's deadline counts.
-      if (!site.hasExtensions && this.#overridden.has(one.work)) continue;
 
       const [shown, { inGradebook }] = [site.gradeOf(one, now), truthOf(one, own.upload, now)];
       if (shown !== inGradebook) {

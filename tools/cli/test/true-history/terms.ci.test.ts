@@ -21,6 +21,18 @@ const SCRATCH = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
 const SAMPLE = 30;
 const FULL_SAMPLE = 500;
 
+/** Terms in which rare events meet. Every sample has them. */
+const RARE = {
+  1003: 'a broken upload and a newer worksheet',
+  1021: 'an override, and an extension that the platform lacks',
+  1025: 'a list names a student who has left a Git course',
+  1284: 'a student leaves a section',
+  1550: "a class's zip has one upload",
+  1560: 'a student with a disputed time leaves',
+  2039: 'the clocks change after an extension that only Gradescope knows',
+  2862: 'a broken upload follows a hold',
+};
+
 /** A sample that lacks one of these shows nothing about it. */
 const COVERED = [
   ...['Canvas', 'Canvas with JSON', 'Moodle', 'Gradescope', 'Git'].map((platform) => `settled: ${platform}`),
@@ -53,7 +65,7 @@ test('no settled or imported grade differs from the truth, and an ordinary term 
   const seeds = seedsFrom({ ...process.env, LOCKSTEP_SEEDS: process.env['LOCKSTEP_SEEDS'] || String(size) });
   const events = new Events();
   const faults: string[] = [];
-  for (const seed of seeds) {
+  for (const seed of seeds.length < SAMPLE ? seeds : [...seeds, ...Object.keys(RARE)]) {
     using folder = mkdtempDisposableSync(join(SCRATCH, 'lockstep-term-'));
     const term = drawTerm(Number(seed));
     try {

@@ -180,6 +180,9 @@ export class Settlement {
       ...(isClass && !isAbsent ? doubtsOnBrokenUpload(row, this.#earlier) : []),
     ].filter((doubt) => !isMoot(doubt, result) && !isOverridden(doubt, result, standings));
     const hasCommitRule = this.#grading.commit !== undefined;
+    const ofTime = this.#doubtsOnTime(row);
+    // A platform deducts from an override too, so an override can't settle a doubt about its deadline.
+    const platformDeducts = this.#policies.some(({ deductedBy }) => deductedBy === 'platform');
     const ofWork = [
       ...(isClass || isAbsent ? withMissing(ofLabs, row, this.#earlier, hasCommitRule) : ofLabs),
       ...doubtOnOthers(this.#handin.others),
@@ -188,13 +191,14 @@ export class Settlement {
       ...this.#policies.flatMap((policy) =>
         doubtOnEarlyDownload(row, this.#handin.downloadedMs, this.#ownPolicy(policy), nowMs),
       ),
-      ...this.#doubtsOnTime(row),
+      ...(platformDeducts ? [] : ofTime),
       ...this.#doubtOnSection(row),
       ...this.#doubtOnTermDays(),
       ...misfitOverrides(this.#share.overrides, row.labs, this.#grading.plans),
     ];
     return [
       ...(total === undefined ? ofWork : unansweredBy(total, ofWork)),
+      ...(platformDeducts ? ofTime : []),
       ...this.#share.unscoped,
       ...row.labs
         .filter(({ lab }) => total === undefined && this.#overrideOf(lab) === undefined)

@@ -2,6 +2,7 @@ import { claim, type ListedLateness, type Range } from '../../formats/claims.ts'
 import { hold, type Hold } from '../../formats/holds.ts';
 import { until, type Timing } from '../../time/timing.ts';
 import { HOUR_MS, MINUTE_MS, ownLateness, roundedDown, SECOND_MS, withoutSeconds } from '../lateness.ts';
+import { offsetAt } from '../../time/zones.ts';
 import type { PlatformList } from '../platform.ts';
 
 /** Gradescope's list of an assignment's grades. */
@@ -39,7 +40,12 @@ function rangesOf({ lateBy }: ListedLateness, timing: Timing): Range[] {
   const [late] = lateBy;
   const isCorrected = Math.abs(Date.parse(handedInAt) - timeMs) >= MINUTE_MS;
   if (late === undefined || isCorrected) return [until(lastDueMs + (late?.toMs ?? 0))];
-  return [{ fromMs: withoutSeconds(last.dueMs) + late.fromMs, toMs: lastDueMs + late.toMs }];
+  const range = { fromMs: withoutSeconds(last.dueMs) + late.fromMs, toMs: lastDueMs + late.toMs };
+  // Late days follow the clocks, which may have changed after only one of the two deadlines.
+  const changeOver = (fromMs: number, toMs: number): number =>
+    offsetAt(toMs, last.zone) - offsetAt(fromMs, last.zone);
+  const shiftMs = changeOver(timeMs - late.fromMs, timeMs) - changeOver(last.dueMs, range.fromMs);
+  return [range, { fromMs: range.fromMs + shiftMs, toMs: range.toMs + shiftMs }];
 }
 
 function describeConflict(said: string, ranges: readonly Range[], timing: Timing): Hold {
