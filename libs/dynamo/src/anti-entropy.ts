@@ -2,6 +2,7 @@ import { RpcError } from '@lockstep/api';
 import type { Client, Host, NodeId } from '@lockstep/api';
 import { digestOfCopy } from './copy.ts';
 import { exchangeWith } from './exchange.ts';
+import type { HorizonReport } from './horizon.ts';
 import { DEPTH, ROOT } from './merkle.ts';
 import { CALL } from './messages.ts';
 import type { DynamoRpc, KeyDigest } from './messages.ts';
@@ -57,12 +58,18 @@ export class AntiEntropy {
 
   async #compareWith(id: NodeId): Promise<void> {
     const peer = this.#peer(id);
-    const { membership, digest } = await peer.root(undefined, CALL);
+    const { membership, digest, horizon } = await peer.root(undefined, CALL);
     // Adopt the membership first. With different rings, each server could take the other for the owner, and drop a key.
     await this.#store.setMembers(membership);
 
     await this.#handOff(id);
+    await this.#repair(id, digest);
+    if (horizon !== undefined) await this.#adoptHorizon(id, horizon);
+  }
 
+  /** Exchanges the keys that differ from a peer whose tree has this root. */
+  async #repair(id: NodeId, digest: number): Promise<void> {
+    const peer = this.#peer(id);
     const tree = this.#store.tree(id);
     if (digest === tree.root) return;
     // These are the nodes that differ on the current level. After the last round, they are leaves.
@@ -78,6 +85,14 @@ export class AntiEntropy {
     const ourLeaves = paths.flatMap((path) => tree.leaf(path));
     const keys = differingKeys(ourLeaves, theirLeaves);
     await exchangeWith(this.#host, this.#store, id, keys);
+  }
+
+  /** After a repair, we have seen all writes that the peer had seen before it. */
+  async #adoptHorizon(id: NodeId, before: HorizonReport): Promise<void> {
+    if (this.#store.horizon?.isBehind(before) !== true) return;
+    // If the peer has restarted in between, we may have compared ourselves with an old copy of its disk.
+    const { horizon: after } = await this.#peer(id).root(undefined, CALL);
+    if (after?.boot === before.boot) await this.#store.adoptHorizon(before);
   }
 
   /** Sends a peer the hints that we hold for it. It may have got them from another server, so we ask first. */

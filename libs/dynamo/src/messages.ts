@@ -1,5 +1,6 @@
 import type { CallContext } from '@lockstep/api';
 import type { Copy, KeyCopy } from './copy.ts';
+import type { HorizonReport } from './horizon.ts';
 import type { Membership } from './ring.ts';
 
 /** The options of every call. A server that doesn't reply in this time counts as unreachable. */
@@ -13,6 +14,8 @@ export interface RootReply {
   readonly membership: Membership;
   /** The root digest of the keys that the two servers share. */
   readonly digest: number;
+  /** Only from a store that survives rollbacks. */
+  readonly horizon?: HorizonReport;
 }
 
 /** The RPCs between servers. */

@@ -42,7 +42,9 @@ export class Receivers implements DynamoRpc {
 
   root(_args: undefined, { from }: CallContext): RootReply {
     const tree = this.#store.tree(from);
-    return { membership: this.#store.ring.membership, digest: tree.root };
+    const reply = { membership: this.#store.ring.membership, digest: tree.root };
+    const { horizon } = this.#store;
+    return horizon === undefined ? reply : { ...reply, horizon: horizon.report };
   }
 
   digests(paths: readonly string[], { from }: CallContext): readonly (readonly number[])[] {

@@ -1,4 +1,4 @@
-import type { Dynamo, DynamoData, DynamoUpdate, DynamoVersions, Host, NodeId, Value } from '@lockstep/api';
+import type { Dynamo, DynamoData, DynamoVersions, Host, NodeId, Value } from '@lockstep/api';
 import { AntiEntropy } from './anti-entropy.ts';
 import { clockOf } from './clock.ts';
 import type { Clock } from './clock.ts';
@@ -8,7 +8,8 @@ import { CALL } from './messages.ts';
 import type { DynamoRpc } from './messages.ts';
 import { callQuorum } from './quorum.ts';
 import type { Store } from './store.ts';
-import { dataOf, update, versionsOfMember } from './types.ts';
+import { dataOf, eraseAll, insertAll, update, versionsOfMember } from './types.ts';
+import type { Update } from './types.ts';
 import { merge, put, removal } from './versions.ts';
 import type { Versions } from './versions.ts';
 
@@ -55,7 +56,7 @@ export class Server implements Dynamo {
     return dataOf(await this.#readQuorum(key));
   }
 
-  async update(key: string, change: DynamoUpdate): Promise<void> {
+  async update(key: string, change: Update): Promise<void> {
     // The client must get its reply within `ANSWER_MS`, so the read's time counts against the write.
     const arrivedAt = this.#host.clock.now();
     // We may not own the key, so first find out which versions there are to replace.
@@ -78,7 +79,17 @@ export class Server implements Dynamo {
     return this.#store.setMembers({ members, change });
   }
 
-  // Beyond the lab's contract. `lockstep run` uses these to collect the garbage of its Redis keys.
+  // Beyond the lab's contract. `lockstep run` uses these for large commands, and to collect garbage.
+
+  /** Inserts or erases distinct members of a set in one write. Each `update` would send the whole set. */
+  async updateMembers(key: string, kind: 'insert' | 'erase', members: readonly string[]): Promise<void> {
+    const known = await this.#readQuorum(key);
+    await this.#learn(key, kind === 'erase' ? eraseAll(known, members) : known);
+    if (kind === 'insert') {
+      await this.#store.write(key, (latest, dot) => insertAll(latest, dot, members), members.length);
+    }
+    await this.#writeQuorum(key);
+  }
 
   /** Returns the keys that this server has a record of, including tombstones. */
   storedKeys(): readonly string[] {

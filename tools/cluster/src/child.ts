@@ -28,7 +28,7 @@ import {
   type Settings,
 } from './messages.ts';
 import { FrontEnd } from './redis/front-end.ts';
-import { cutCommand, MergedData } from './redis/merged-data.ts';
+import { cutCommand, DYNAMO_OPTIONS, MergedData } from './redis/merged-data.ts';
 import type { SessionParts } from './redis/session.ts';
 import { openStore, STORE } from './open-store.ts';
 import { watchPeers } from './size/grace.ts';
@@ -213,7 +213,7 @@ async function serveDynamo(settings: ServerSettings, parent: Starter): Promise<v
   const running = await startNode(parent, settings);
   const { host } = running;
   const peers = settings.servers.filter((id) => id !== settings.id);
-  const store = new MergedData(await createDynamo(host.scope(STORE), peers, {}), host, peers);
+  const store = new MergedData(await createDynamo(host.scope(STORE), peers, DYNAMO_OPTIONS), host, peers);
   const { listenAt = { host: '127.0.0.1', port: 0 } } = settings;
   await open(parent, listenAt, { store, lockstep: cutCommand(running, peers) }, (door) =>
     describeCluster(host, [], door),

@@ -1,5 +1,6 @@
+import { randomUUID } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Dynamo, Host, NodeId } from '@lockstep/api';
+import type { Dynamo, DynamoOptions, Host, NodeId } from '@lockstep/api';
 import type { RunningHost } from '@lockstep/host';
 import { KeyQueues } from './key-queues.ts';
 import { GarbageCollector, isSweepable } from './merged-garbage.ts';
@@ -18,6 +19,12 @@ interface MergedCommand extends StoreCommand {
   readonly run: (key: MergedKey, args: Request) => Reply | Promise<Reply>;
 }
 
+/** All servers own all keys. Only our Dynamo knows `survivesRollbacks`, which isn't part of the lab's contract. */
+export const DYNAMO_OPTIONS: DynamoOptions & { readonly survivesRollbacks: true } = {
+  survivesRollbacks: true,
+};
+
+/** A command works on this many keys at once, so that their writes share the disk's syncs. */
 const KEYS_PER_TURN = 64;
 
 const write = { keyStep: 0, isWrite: true } as const;
@@ -60,8 +67,9 @@ export class MergedData implements Store<MergedCommand> {
     void collector?.run(peers);
     this.#server = store.read &&
       store.update && {
-        id: host.id,
+        tallyPrefix: `${host.id}/${randomUUID().slice(-12)}.`,
         store: { read: store.read.bind(store), update: store.update.bind(store) },
+        updateMembers: memberUpdater(store),
         reclaim: async (name, head) => collector?.reclaim(name, head),
       };
   }
@@ -79,10 +87,12 @@ export class MergedData implements Store<MergedCommand> {
     try {
       if (command.keyStep === 0) return await this.#runOn(args[0] ?? '', command, args.slice(1));
       let sum = 0;
-      for (const [place, name] of args.entries()) {
+      for (let start = 0; start < args.length; start += KEYS_PER_TURN) {
         // A read never waits for anything, so a long command has to let the other clients in.
-        if (place % KEYS_PER_TURN === KEYS_PER_TURN - 1) await nextTurn();
-        sum += Number(await this.#runOn(name, command, []));
+        if (start > 0) await nextTurn();
+        const names = args.slice(start, start + KEYS_PER_TURN);
+        const replies = await Promise.all(names.map((name) => this.#runOn(name, command, [])));
+        for (const reply of replies) sum += Number(reply);
       }
       return sum;
     } catch (error) {
@@ -100,6 +110,17 @@ export class MergedData implements Store<MergedCommand> {
       return run(key, args);
     });
   }
+}
+
+/** Our Dynamo changes many members in one write. The lab's contract takes one at a time. */
+function memberUpdater(
+  store: Dynamo & Partial<Pick<MergingServer, 'updateMembers'>>,
+): MergingServer['updateMembers'] {
+  return async (key, kind, members) => {
+    if (members.length === 0) return;
+    if (store.updateMembers !== undefined) return store.updateMembers(key, kind, members);
+    for (const member of members) await store.update?.(key, { kind, member });
+  };
 }
 
 async function set(key: MergedKey, [value = '', ...options]: Request): Promise<Reply> {

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import type { NodeId } from '@lockstep/api';
 import { generationAfterReset, readBody, type Body } from '../migrations/body-in-generations.ts';
 import { headOfBareRegister } from '../migrations/register-without-head.ts';
 import { formatHead, headKey, membersKey, NO_HEAD, readHead, talliesKey, tallyKey } from './merged-layout.ts';
@@ -9,8 +8,11 @@ import { readInteger } from './string-commands.ts';
 
 /** One server of a store that merges concurrent writes. */
 export interface MergingServer {
-  readonly id: NodeId;
+  /** The start of the id of each tally that this boot creates. */
+  readonly tallyPrefix: string;
   readonly store: MergingStore;
+  /** Inserts or erases distinct members of a Dynamo set. */
+  updateMembers(key: string, kind: 'insert' | 'erase', members: readonly string[]): Promise<void>;
   /** Frees what a key no longer needs, after a SET or DEL has written this head. */
   reclaim(name: string, head: Head): Promise<void>;
 }
@@ -99,17 +101,19 @@ export class MergedKey {
     const { store } = this.#server;
     const { body, listed } = this.#parts;
     const head = { generation: await generationAfterReset(store, body), reset: listed, value };
-    await store.update(headKey(this.#name), { kind: 'assign', value: formatHead(head) });
-    for (const member of head.reset) await store.update(talliesKey(this.#name), { kind: 'erase', member });
+    // An old copy of a folder lacks the latest SETs. Without the time, its new SET would lose to those.
+    const assign = { kind: 'assign', value: formatHead(head), timeMs: Date.now() } as const;
+    await store.update(headKey(this.#name), assign);
+    await this.#server.updateMembers(talliesKey(this.#name), 'erase', head.reset);
     await this.#server.reclaim(this.#name, head);
   }
 
   /** Returns the new value. */
   async add(amount: bigint): Promise<bigint> {
     const sum = readInteger(this.text ?? '0') + amount;
-    const { id: server, store } = this.#server;
-    const own = [...this.#parts.tallies].find(([id]) => id.startsWith(`${server}/`));
-    const [id, tally] = own ?? [`${server}/${randomUUID()}`, 0];
+    const { tallyPrefix, store } = this.#server;
+    const own = [...this.#parts.tallies].find(([id]) => id.startsWith(tallyPrefix));
+    const [id, tally] = own ?? [tallyPrefix + randomUUID(), 0];
     const isExact = [0, tally, this.#count].every((count) => Number.isSafeInteger(count + Number(amount)));
     if (!isExact || sum !== BigInt.asIntN(64, sum))
       throw new RedisError('ERR increment or decrement would overflow');
@@ -119,12 +123,10 @@ export class MergedKey {
   }
 
   async change(kind: 'insert' | 'erase', members: readonly string[]): Promise<void> {
-    const { store } = this.#server;
+    await this.#server.updateMembers(membersKey(this.#name), kind, members);
+    if (kind === 'insert') return;
     const { body } = this.#parts;
-    const inBody = new Set(kind === 'erase' ? body.members : []);
-    for (const member of members) {
-      await store.update(membersKey(this.#name), { kind, member });
-      if (inBody.has(member)) await store.update(body.key, { kind, member });
-    }
+    const inBody = new Set(body.members).intersection(new Set(members));
+    await this.#server.updateMembers(body.key, kind, [...inBody]);
   }
 }

@@ -4,7 +4,8 @@
  *
  * - The head is a register. It holds the value of the last SET.
  * - The members are a set.
- * - Each server adds its increments to a counter of its own, a tally. The key's number is the head plus its tallies.
+ * - Each boot of a server adds its increments to a counter of its own, a tally. The key's number is the head plus its
+ *   tallies. A boot can't go on with an earlier tally: its folder may be an old copy, from before that tally's reset.
  * - The list of tallies is a set. SET and DEL take the tallies that they have seen off that list.
  *
  * A tally's name is never used again, so a late increment can't bring back a deleted number. That's why a deleted key
