@@ -3,6 +3,7 @@ import type { Client, Host, NodeId } from '@lockstep/api';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { AntiEntropy } from '../src/anti-entropy.ts';
+import { exchangeWith } from '../src/exchange.ts';
 import { Receivers } from '../src/receivers.ts';
 import { Server } from '../src/server.ts';
 import { Store } from '../src/store.ts';
@@ -19,10 +20,10 @@ interface Boot {
   readonly disk: Disk;
 }
 
-/** Three servers that can reach each other only during `compare`. */
+/** Three servers that can reach each other only during `compare` and `exchange`. */
 class Servers {
   readonly #boots = new Map<NodeId, Boot>();
-  #isConnected = false;
+  #connected: readonly NodeId[] = [];
   #draws = 0;
   writtenBytes = 0;
   /** Runs before each call between servers. */
@@ -52,10 +53,17 @@ class Servers {
 
   /** Each of the two compares itself with the other. */
   async compare(a: NodeId, b: NodeId): Promise<void> {
-    this.#isConnected = true;
+    this.#connected = [a, b];
     await new AntiEntropy(this.at(a).host, this.at(a).store).compareWithAll([b]);
     await new AntiEntropy(this.at(b).host, this.at(b).store).compareWithAll([a]);
-    this.#isConnected = false;
+    this.#connected = [];
+  }
+
+  /** The two exchange one key, as after a client's write. */
+  async exchange(a: NodeId, b: NodeId, key: string): Promise<void> {
+    this.#connected = [a, b];
+    await exchangeWith(this.at(a).host, this.at(a).store, b, [key]);
+    this.#connected = [];
   }
 
   /** Lets all servers converge, and delete the tombstones that they may. */
@@ -76,7 +84,8 @@ class Servers {
   #hostOf(id: NodeId, disk: Map<string, unknown>): Host {
     const ignore = (): void => undefined;
     const call = async (to: NodeId, method: string, argument: unknown): Promise<unknown> => {
-      if (!this.#isConnected) throw new RpcError('unavailable', `${to} is cut off`);
+      const isConnected = this.#connected.includes(id) && this.#connected.includes(to);
+      if (!isConnected) throw new RpcError('unavailable', `${to} is cut off`);
       await this.beforeCall(method);
       const receivers = new Receivers(this.at(to).store);
       return Reflect.apply(Reflect.get(receivers, method), receivers, [argument, { from: id }]);
@@ -136,6 +145,19 @@ test('two old copies bring back no key whose tombstone all servers have deleted'
 
   await servers.boot('n1', first);
   await servers.boot('n2', second);
+  await servers.settle();
+  expect(await servers.membersOnAll('set')).toEqual([[], [], []]);
+});
+
+test('a tombstone stays until the horizon covers it', async () => {
+  const servers = await Servers.start();
+  await servers.at('n1').server.updateMembers('set', 'insert', ['a']);
+  const old = servers.copyOf('n1');
+  await servers.at('n1').server.updateMembers('set', 'erase', ['a']);
+  for (const id of ['n2', 'n3', 'n2']) await servers.exchange('n1', id, 'set');
+  for (const id of IDS) servers.forget(id);
+
+  await servers.boot('n1', old);
   await servers.settle();
   expect(await servers.membersOnAll('set')).toEqual([[], [], []]);
 });
