@@ -8,6 +8,8 @@ export { firstError, messageOf } from './errors.ts';
 export { appendText, copyWhole, writeStreamWhole, writeWhole } from './file.ts';
 export { undoUnfinishedReplacements, writeFolder, writeFolderAsync, type FolderOptions } from './folder.ts';
 export { openForReading } from './open.ts';
+export { checkOutput, checkOutputFolder, RefusedOutput, type OutputRules } from './output.ts';
 export { closeToOthers } from './permissions.ts';
+export { isInside, isSameFile, isStream, placeOf } from './place.ts';
 export { PastLimit, readLimited, readStart, type SizeLimit } from './read.ts';
 export { ignoreInGit, isTemporaryName, type WriteOptions } from './temporary.ts';

@@ -1,4 +1,4 @@
-import { firstError, messageOf, PastLimit } from '@lockstep/files';
+import { firstError, messageOf, PastLimit, RefusedOutput } from '@lockstep/files';
 import { visibleText } from '@lockstep/test-harness/text';
 import { CommanderError } from 'commander';
 import { resolve, sep } from 'node:path';
@@ -78,7 +78,8 @@ function statusFor(error: unknown, io: Io): number {
     io.err(`lockstep: ${said(io, FULL_DISK)}`);
     return error instanceof UsageError ? EXIT.usage : EXIT.fault;
   }
-  if (error instanceof PastLimit) return statusFor(new UsageError(error.message), io);
+  if (error instanceof PastLimit || error instanceof RefusedOutput)
+    return statusFor(new UsageError(error.message), io);
   if (error instanceof UsageError) {
     const [first = '', ...rest] = error instanceof UsageErrors ? error.lines : [error.message];
     io.err(fitted(io, `lockstep: ${said(io, first)}`));
