@@ -12,6 +12,7 @@ import {
   type ParentProcess,
 } from '@lockstep/host';
 import { makeApplication } from './app-setup.ts';
+import { guardInputs } from './changed-inputs.ts';
 import {
   toJob,
   toSharedFiles,
@@ -70,9 +71,12 @@ async function startNode({
 }
 
 function openStore(options: FileStoreOptions, parent: ParentProcess<News>): FileStore {
-  const inputs = new Set(Object.keys(options.files ?? {}));
-  return watchedStore(openFileStore(options), inputs, (reason) =>
-    parent.send({ kind: 'file-error', reason }),
+  return watchedStore(openFileStore(options), (reason) => parent.send({ kind: 'file-error', reason }));
+}
+
+function openShared(spec: JobSpec, parent: ParentProcess<News>): FileStore {
+  return guardInputs(openStore(toSharedFiles(spec), parent), spec.inputs, (reason) =>
+    parent.send({ kind: 'input-changed', reason }),
   );
 }
 
@@ -82,7 +86,7 @@ async function coordinate(
   parent: ParentProcess<News>,
 ): Promise<void> {
   const { host } = await startNode(settings);
-  const shared = openStore(toSharedFiles(settings.spec), parent);
+  const shared = openShared(settings.spec, parent);
   const made = await coordinator(host, toJob(settings.spec), { shared });
   let told: unknown;
   setInterval(() => {
@@ -107,7 +111,7 @@ async function work(
   const local = join(settings.folder, 'local');
   await mkdir(local, { recursive: true });
   await worker(host, COORDINATOR, app, {
-    shared: openStore(toSharedFiles(settings.spec), parent),
+    shared: openShared(settings.spec, parent),
     // These files can be recomputed after a power cut.
     local: openStore({ folders: { '': local }, isDurable: false }, parent),
   });

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeStreamWhole, writeWhole } from '@lockstep/files';
+import { checkOutput, writeWhole } from '@lockstep/files';
+import { GeneratedFiles } from './generated-files.ts';
 import { checkLimit } from './limits.ts';
 
 /** The text to generate. */
@@ -13,8 +14,10 @@ export interface TextOptions {
   readonly bytes: number;
   /** The number of distinct words. The most common word is n times as frequent as the nth most common (Zipf's law). */
   readonly words: number;
-  /** The folder for `text-00.txt`, `text-01.txt` and so on. Existing files are replaced. */
+  /** The folder for `text-00.txt`, `text-01.txt` and so on. */
   readonly folder: string;
+  /** Also replace files that weren't generated, or were edited since. */
+  readonly force?: boolean;
 }
 
 /** This file is in the folder until all of the text is. */
@@ -31,18 +34,24 @@ const TWO_32 = 0x1_0000_0000;
 /** Writes random text that looks a little like English, and returns the file paths. */
 export async function generateText(options: TextOptions): Promise<string[]> {
   checkLimit('words', options.words);
+  const width = Math.max(2, String(options.files - 1).length);
+  const paths = Array.from({ length: options.files }, (_, n) =>
+    join(options.folder, `text-${String(n).padStart(width, '0')}.txt`),
+  );
+  const generated = new GeneratedFiles(options.folder);
+  for (const path of paths) {
+    const isOurs = await generated.has(path);
+    checkOutput(path, { isOurs: () => isOurs, force: options.force });
+  }
   const text = new TextMaker(options);
-  const width = String(options.files - 1).length;
-  const paths: string[] = [];
   const mark = join(options.folder, UNFINISHED_TEXT);
   writeWhole(mark, '', { isScratch: true });
-  for (let n = 0; n < options.files; n++) {
-    const path = join(options.folder, `text-${String(n).padStart(Math.max(2, width), '0')}.txt`);
+  for (const [n, path] of paths.entries()) {
     const target =
       Math.floor((options.bytes * (n + 1)) / options.files) - Math.floor((options.bytes * n) / options.files);
-    await writeStreamWhole(path, chunksOf(text, target), { isScratch: true });
-    paths.push(path);
+    await generated.write(path, chunksOf(text, target));
   }
+  generated.compact();
   await rm(mark, { force: true });
   return paths;
 }

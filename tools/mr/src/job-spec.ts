@@ -1,3 +1,4 @@
+import type { Stats } from 'node:fs';
 import { DEFAULT_SPLIT_BYTES, type Job, type JobProgress } from '@lockstep/api';
 import type { FileTree, PeerAddress } from '@lockstep/host';
 
@@ -26,13 +27,20 @@ export interface JobSpec extends InputOptions {
   readonly out: string;
 }
 
-/** An input file with its current size and modification time. */
+/** An input file with its size and times when the job started. */
 export interface InputFile {
   /** The path as the user typed it. This is what the application sees. */
   readonly name: string;
   readonly path: string;
   readonly bytes: number;
   readonly mtimeMs: number;
+  /** Unlike the modification time, no tool can set this back. */
+  readonly ctimeMs: number;
+}
+
+/** Describes an input as it is now. */
+export function toInputFile(name: string, path: string, { size, mtimeMs, ctimeMs }: Stats): InputFile {
+  return { name, path, bytes: size, mtimeMs, ctimeMs };
 }
 
 /** Picks a prefix for the outputs that no input uses. A job's inputs may be another job's outputs. */
@@ -70,8 +78,12 @@ export function toSharedFiles(spec: JobSpec): FileTree {
   };
 }
 
-/** Identifies a job. Jobs with equal fingerprints produce equal outputs. */
-export function fingerprint(spec: JobSpec): string {
+/**
+ * Identifies a job. Jobs with equal fingerprints produce equal outputs.
+ *
+ * @param contents the digest of each input.
+ */
+export function fingerprint(spec: JobSpec, contents: readonly string[]): string {
   const inputs = spec.inputs.map(({ path, name, bytes, mtimeMs }) => [name, path, bytes, mtimeMs]);
   const options = Object.entries(spec.options).sort(([a], [b]) => (a < b ? -1 : 1));
   const { splitBytes = DEFAULT_SPLIT_BYTES } = spec;
@@ -81,6 +93,7 @@ export function fingerprint(spec: JobSpec): string {
     app: spec.app.digest,
     options,
     inputs,
+    contents,
     reduceTasks: spec.reduceTasks,
     splitBytes,
     ...code,
@@ -123,6 +136,8 @@ export type News =
   | { readonly kind: 'progress'; readonly progress: JobProgress }
   /** A file can't be read or written. */
   | { readonly kind: 'file-error'; readonly reason: string }
+  /** An input has changed, so the job must fail. */
+  | { readonly kind: 'input-changed'; readonly reason: string }
   /** The application can't be loaded. The reason is shown to the user. */
   | { readonly kind: 'bad-app'; readonly reason: string }
   /** The coordinator or worker code can't be used. */

@@ -1,3 +1,4 @@
+import { DEFAULT_SPLIT_BYTES } from '@lockstep/api';
 import { JobRefused } from './job-spec.ts';
 
 /** The largest job and the largest generated text. An output's name has five digits, which bounds the reduce tasks. */
@@ -14,6 +15,11 @@ const ADVICE: Readonly<Record<keyof typeof MR_LIMITS, (limit: number) => string>
   workers: (limit) => `--workers can be at most ${limit}.`,
   words: (limit) => `--words can be at most ${limit}.`,
 };
+
+/** Returns the number of map tasks for a file of this size. */
+export function countMapTasks(bytes: number, splitBytes: number = DEFAULT_SPLIT_BYTES): number {
+  return Math.ceil(bytes / splitBytes);
+}
 
 /** @throws {@link JobRefused} if a count is above its limit. */
 export function checkLimit(what: keyof typeof MR_LIMITS, count: number): void {

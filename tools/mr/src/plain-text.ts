@@ -1,12 +1,12 @@
-import { readSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { setImmediate } from 'node:timers/promises';
 import { createGunzip } from 'node:zlib';
-import { messageOf, openForReading, readStart, writeStreamWhole } from '@lockstep/files';
+import { messageOf, readStart, writeStreamWhole } from '@lockstep/files';
 import { decodeStream, encodingOf, UnreadableText } from '@lockstep/test-harness/decode';
-import { JobRefused, type InputFile, type InputOptions } from './job-spec.ts';
+import { JobRefused, toInputFile, type InputFile, type InputOptions } from './job-spec.ts';
+import { checkLimit, countMapTasks } from './limits.ts';
+import { digestOfFile, piecesOf } from './read-file.ts';
 
 /**
  * The formats that hold text, but must be unpacked or exported first. We ignore the library's other findings, because
@@ -15,33 +15,55 @@ import { JobRefused, type InputFile, type InputOptions } from './job-spec.ts';
 const PACKED = new Set('7z Z bz2 docx epub gz lz4 ods odt pdf rar tar tar.gz xlsx xz zip zst'.split(' '));
 /** This many bytes are enough to recognize a format. */
 const START_BYTES = 4_100;
-const PIECE_BYTES = 1 << 16;
 const SCRATCH = { isScratch: true };
 
 /**
  * Returns the inputs as uncompressed UTF-8, converting them where necessary.
  *
  * @param folder where converted files are written.
- * @throws {@link JobRefused} if an input isn't text, or can't be decoded.
+ * @throws {@link JobRefused} if an input isn't text or can't be decoded, or the text needs too many map tasks.
  */
 export async function toPlainText(
   inputs: readonly InputFile[],
   folder: string,
-  options: InputOptions,
+  options: InputOptions & { readonly splitBytes?: number },
 ): Promise<InputFile[]> {
   const plain: InputFile[] = [];
+  let tasks = 0;
+  const checkRoomFor = (bytes: number): void =>
+    checkLimit('mapTasks', tasks + countMapTasks(bytes, options.splitBytes));
   for (const [n, input] of inputs.entries()) {
     const place = join(folder, String(n));
     try {
-      const path = await inUtf8(await unpacked(input, place), place, options);
-      plain.push(path === input.path ? input : { ...input, path, bytes: (await stat(path)).size });
+      const path = await inUtf8(await unpacked(input, place, checkRoomFor), place, options);
+      const text = path === input.path ? input : toInputFile(input.name, path, await stat(path));
+      checkRoomFor(text.bytes);
+      tasks += countMapTasks(text.bytes, options.splitBytes);
+      plain.push(text);
     } catch (error) {
       if (error instanceof JobRefused) throw error;
       if (error instanceof UnreadableText) throw undecodable(input.name, error);
-      throw new JobRefused(`The input ${input.name} can't be read: ${messageOf(error)}.`);
+      throw unreadable(input.name, error);
     }
   }
   return plain;
+}
+
+/** Returns the digest of each input. */
+export async function digestsOf(inputs: readonly InputFile[]): Promise<string[]> {
+  const digests: string[] = [];
+  for (const { name, path } of inputs) {
+    try {
+      digests.push(await digestOfFile(path));
+    } catch (error) {
+      throw unreadable(name, error);
+    }
+  }
+  return digests;
+}
+
+function unreadable(name: string, error: unknown): JobRefused {
+  return new JobRefused(`The input ${name} can't be read: ${messageOf(error)}.`);
 }
 
 function undecodable(name: string, error: UnreadableText): JobRefused {
@@ -51,15 +73,34 @@ function undecodable(name: string, error: UnreadableText): JobRefused {
 }
 
 /** Returns the file's own path if it isn't compressed. Otherwise unpacks it to `place`. */
-async function unpacked({ name, path }: InputFile, place: string): Promise<string> {
+async function unpacked(
+  { name, path }: InputFile,
+  place: string,
+  checkSize: (bytes: number) => void,
+): Promise<string> {
   const outer = await formatOf(path);
   const isGzip = outer === 'gz';
   if (isGzip)
-    await pipeline(piecesOf(path), createGunzip(), (bytes) => writeStreamWhole(place, bytes, SCRATCH));
+    await pipeline(piecesOf(path), createGunzip(), (bytes) =>
+      writeStreamWhole(place, measured(bytes, checkSize), SCRATCH),
+    );
   const format = isGzip ? await formatOf(place) : outer;
   if (PACKED.has(format))
     throw new JobRefused(`${name} is a .${format} file, but jobs read only text and gzip: unpack it first.`);
   return isGzip ? place : path;
+}
+
+/** A small file can unpack to any size, so a limit must stop it on the way. */
+async function* measured(
+  pieces: AsyncIterable<Buffer>,
+  checkSize: (bytes: number) => void,
+): AsyncGenerator<Buffer> {
+  let bytes = 0;
+  for await (const piece of pieces) {
+    bytes += piece.length;
+    checkSize(bytes);
+    yield piece;
+  }
 }
 
 /** Returns the usual extension of a file's format, or an empty string. */
@@ -98,17 +139,4 @@ async function survey(text: AsyncIterable<string>): Promise<{ isMac: boolean; is
 
 async function* withLineFeeds(text: AsyncIterable<string>): AsyncGenerator<string> {
   for await (const piece of text) yield piece.replaceAll('\r', '\n');
-}
-
-/** Reads synchronously, because a stream for each of thousands of small files takes seconds. */
-async function* piecesOf(path: string): AsyncGenerator<Buffer, void> {
-  using file = openForReading(path);
-  for (;;) {
-    const piece = Buffer.allocUnsafe(PIECE_BYTES);
-    const length = readSync(file.fd, piece);
-    if (length === 0) return;
-    yield piece.subarray(0, length);
-    // Ctrl-C must get a turn while a large file is read.
-    if (length === PIECE_BYTES) await setImmediate();
-  }
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readSync, statSync } from 'node:fs';
+import { existsSync, readSync, statSync } from 'node:fs';
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { messageOf, openForReading } from '@lockstep/files';
@@ -10,7 +10,7 @@ import {
   REPO_ROOT,
   type Built,
 } from '@lockstep/test-harness/programs';
-import { JobRefused, type InputFile } from './job-spec.ts';
+import { JobRefused, toInputFile, type InputFile } from './job-spec.ts';
 import { plainLine } from './app-setup.ts';
 import { isPartName, refuseUnfinished } from './whole-inputs.ts';
 import { CONTROL } from './workspace.ts';
@@ -84,15 +84,17 @@ export function digestOf(code: string): string {
 }
 
 /**
- * Resolves the input paths. A folder expands to all files below it, except hidden files and job outputs.
+ * Resolves the input paths. A folder expands to all files below it, except hidden files.
  *
- * @throws {@link JobRefused} if an input is missing, unfinished or listed twice.
+ * @param out the job's own output folder, which may lie in a folder of inputs.
+ * @throws {@link JobRefused} if an input is missing, unfinished or listed twice, or a folder hides another job's outputs.
  */
-export async function findInputs(typed: readonly string[]): Promise<InputFile[]> {
+export async function findInputs(typed: readonly string[], out?: string): Promise<InputFile[]> {
+  const own = out !== undefined && existsSync(out) ? await realpath(out) : undefined;
   const inputs: InputFile[] = [];
   for (const name of typed) {
     const found = await describe(name);
-    inputs.push(...(found === 'folder' ? await filesIn(name) : [found]));
+    inputs.push(...(found === 'folder' ? await filesIn(name, own) : [found]));
   }
   // The shell may have listed a folder's files, as in `counts/part-*`.
   const parts = typed.filter((name) => isPartName(basename(name)));
@@ -113,7 +115,7 @@ async function describe(name: string): Promise<InputFile | 'folder'> {
     if (found.isDirectory()) return 'folder';
     if (!found.isFile())
       throw new JobRefused(`${name} is not a regular file, so it can't be read more than once.`);
-    return { name, path, bytes: found.size, mtimeMs: found.mtimeMs };
+    return toInputFile(name, path, found);
   } catch (error) {
     if (error instanceof JobRefused) throw error;
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
@@ -125,12 +127,24 @@ async function describe(name: string): Promise<InputFile | 'folder'> {
 /** These names mark an output folder of Hadoop or Spark. */
 const HADOOP_OUTPUT = /^(?:part-(?:[mr]-)?\d{5}.*|_SUCCESS|_logs|_temporary)$/;
 
-/** @param above the enclosing folders, to detect symlink cycles. */
-async function filesIn(folder: string, above: readonly string[] = []): Promise<InputFile[]> {
+/**
+ * @param own the real path of the job's output folder.
+ * @param above the enclosing folders, to detect symlink cycles.
+ */
+async function filesIn(
+  folder: string,
+  own: string | undefined,
+  above: readonly string[] = [],
+): Promise<InputFile[]> {
   const place = await realpath(folder);
   const names = (await readdir(folder)).sort();
-  const isOutput = above.length > 0 && names.includes(CONTROL);
-  if (isOutput || above.includes(place)) return [];
+  const isNested = above.length > 0;
+  if (above.includes(place) || (isNested && place === own)) return [];
+  // These outputs may be the data, or just an earlier result for the same data. A guess would give wrong counts.
+  if (isNested && names.includes(CONTROL))
+    throw new JobRefused(
+      `${folder} holds another job's outputs. Move it out of the input folder, or list the inputs one by one.`,
+    );
   await refuseUnfinished(folder);
   // Hadoop hides its metadata with an underscore. Elsewhere, names such as `_posts` are data.
   const hidden = names.some((name) => HADOOP_OUTPUT.test(name)) ? /^[._]/ : /^\./;
@@ -138,7 +152,7 @@ async function filesIn(folder: string, above: readonly string[] = []): Promise<I
   const found = await Promise.all(
     visible.map(async (name) => {
       const file = await describe(name);
-      return file === 'folder' ? filesIn(name, [...above, place]) : [file];
+      return file === 'folder' ? filesIn(name, own, [...above, place]) : [file];
     }),
   );
   return found.flat();

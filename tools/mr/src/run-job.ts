@@ -1,8 +1,10 @@
 import { resolve } from 'node:path';
-import { DEFAULT_SPLIT_BYTES, type JobProgress } from '@lockstep/api';
+import type { JobProgress } from '@lockstep/api';
+import { checkOutputFolder } from '@lockstep/files';
 import { describeEnding, Supervisor, type Ending } from '@lockstep/host';
 import { encodingNamed } from '@lockstep/test-harness/decode';
 import { bundleOf, type Program } from '@lockstep/test-harness/programs';
+import { describeChange, hasChanged } from './changed-inputs.ts';
 import {
   fingerprint,
   COORDINATOR,
@@ -12,8 +14,8 @@ import {
   type News,
   type Settings,
 } from './job-spec.ts';
-import { checkLimit } from './limits.ts';
-import { toPlainText } from './plain-text.ts';
+import { checkLimit, countMapTasks } from './limits.ts';
+import { digestsOf, toPlainText } from './plain-text.ts';
 import { buildApp, digestOf, findInputs, sampleLines } from './prepare.ts';
 import { Setbacks } from './setbacks.ts';
 import { Workspace, type Found } from './workspace.ts';
@@ -70,7 +72,7 @@ export interface JobOutcome {
 export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
   const [app, inputs, program] = await Promise.all([
     buildApp(options.app),
-    findInputs(options.inputs),
+    findInputs(options.inputs, options.out),
     bundleOf(MR_PROGRAM),
   ]);
   const { reduceTasks, splitBytes, replacesInvalid, options: set = {} } = options;
@@ -88,7 +90,10 @@ export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
     out,
   };
   checkSize(spec, options);
-  await using workspace = await Workspace.open(out, { fingerprint: fingerprint(spec), reduceTasks });
+  // The workspace decides whose folder it is, once it holds the lock.
+  checkOutputFolder(options.out, { inputs: options.inputs, isOurs: () => true });
+  const job = { fingerprint: fingerprint(spec, await digestsOf(inputs)), reduceTasks };
+  await using workspace = await Workspace.open(out, job);
   const committed = await workspace.committed();
   options.events?.started?.(workspace.found, committed);
   const { found, relation } = workspace;
@@ -106,20 +111,25 @@ export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
     spec.code === undefined || options.code === undefined
       ? {}
       : { code: { ...spec.code, path: workspace.place('mapreduce.cjs', options.code) } };
-  const outcome = await new JobRun({ ...placed, ...code }, options, workspace, program).run();
+  // The workers watch only the files that they read, which may be converted copies.
+  const ran =
+    failureFromChange(spec) ?? (await new JobRun({ ...placed, ...code }, options, workspace, program).run());
+  const outcome = ran.end === 'succeeded' ? { ...ran, ...failureFromChange(spec) } : ran;
   if (outcome.end !== 'succeeded') return { ...outcome, committed: await workspace.committed() };
   if (relation !== 'same') await workspace.adopt();
   if (found === 'finished') return { end: 'finished-before', committed };
   return await publish(outcome, workspace, reduceTasks);
 }
 
-function checkSize(
-  { inputs, reduceTasks, splitBytes = DEFAULT_SPLIT_BYTES }: JobSpec,
-  { workers }: RunJobOptions,
-): void {
+function failureFromChange({ inputs }: JobSpec): End | undefined {
+  const changed = inputs.find(hasChanged);
+  return changed && { end: 'failed', failure: describeChange(changed) };
+}
+
+function checkSize({ inputs, reduceTasks, splitBytes }: JobSpec, { workers }: RunJobOptions): void {
   checkLimit(
     'mapTasks',
-    inputs.reduce((sum, { bytes }) => sum + Math.ceil(bytes / splitBytes), 0),
+    inputs.reduce((sum, { bytes }) => sum + countMapTasks(bytes, splitBytes), 0),
   );
   checkLimit('reduceTasks', reduceTasks);
   if (workers !== 'sequential') checkLimit('workers', workers);
@@ -194,6 +204,7 @@ class JobRun {
       restartAfterMs: RESTART_AFTER_MS,
       received: (_, news) => {
         if (news.kind === 'progress') this.#note(news.progress);
+        else if (news.kind === 'input-changed') this.#end('failed', news.reason);
         else if (news.kind === 'file-error') {
           if (++this.#fileErrors > FILE_ERRORS_PER_MACHINE * count)
             this.#end('failed', `the job keeps failing to read or write its files: ${news.reason}`);

@@ -2,7 +2,7 @@
 export type Relation =
   | 'same'
   | 'different'
-  /** Only the code may differ, because Lockstep was upgraded. We have to compare the outputs. */
+  /** Lockstep was upgraded, and the folder can't prove that the job is the same. We have to compare the outputs. */
   | 'unverified';
 
 interface Fingerprint {
@@ -12,16 +12,35 @@ interface Fingerprint {
    */
   readonly app?: string;
   readonly code?: string;
+  readonly inputs?: readonly (readonly [name: string, ...facts: unknown[]])[];
+  /** The digest of each input, unless they are unknown. */
+  readonly contents?: readonly string[];
 }
 
 /** Compares the fingerprints of two jobs. */
 export function relate(stored: string, current: string): Relation {
   if (stored === current) return 'same';
-  const { app: storedApp, code: storedCode, ...storedRest } = JSON.parse(stored) as Fingerprint;
-  const { app = '', code, ...rest } = JSON.parse(current) as Fingerprint;
+  const {
+    app: storedApp,
+    code: storedCode,
+    contents: storedContents,
+    ...storedRest
+  } = JSON.parse(stored) as Fingerprint;
+  const { app = '', code, contents, ...rest } = JSON.parse(current) as Fingerprint;
   if (JSON.stringify(storedRest) !== JSON.stringify(rest)) return 'different';
+  if (storedContents !== undefined && storedContents.join() !== contents?.join()) return 'different';
   if (storedApp === undefined) return 'unverified';
   const [name] = app.split(':');
-  const isSameBuiltIn = name !== 'file' && storedApp.startsWith(`${name}:`);
-  return isSameBuiltIn && storedCode === code ? 'unverified' : 'different';
+  const isSameApp = name === 'file' ? storedApp === app : storedApp.startsWith(`${name}:`);
+  return isSameApp && storedCode === code ? 'unverified' : 'different';
+}
+
+/** Returns the name of an input that only one of two jobs has, or that has changed between them. */
+export function differingInput(stored: string, current: string): string | undefined {
+  const before = JSON.parse(stored) as Fingerprint;
+  const now = JSON.parse(current) as Fingerprint;
+  const versionsIn = ({ inputs = [], contents }: Fingerprint): Map<string, string> =>
+    new Map(inputs.map((input, n) => [input[0], JSON.stringify([input, before.contents && contents?.[n]])]));
+  const [old, fresh] = [versionsIn(before), versionsIn(now)];
+  return [...fresh.keys(), ...old.keys()].find((name) => old.get(name) !== fresh.get(name));
 }

@@ -4,6 +4,7 @@ import { DEFAULT_SPLIT_BYTES, type Application, type JobProgress } from '@lockst
 import { messageOf } from '@lockstep/files';
 import { openFileStore } from '@lockstep/host';
 import { makeSplits, runSequentially } from '@lockstep/mapreduce';
+import { guardInputs } from './changed-inputs.ts';
 import { toJob, toSharedFiles, type SequentialSettings } from './job-spec.ts';
 
 /** Runs the whole job in this process, one task at a time. `onProgress` receives progress reports. */
@@ -15,10 +16,12 @@ export async function runSequentialJob(
   const local = join(folder, 'local');
   await mkdir(local, { recursive: true });
   const job = toJob(spec);
-  const shared = openFileStore(toSharedFiles(spec));
+  const files = openFileStore(toSharedFiles(spec));
+  // The first error ends a sequential job, so nobody else needs to know.
+  const shared = guardInputs(files, spec.inputs, () => undefined);
   const disk = openFileStore({ folders: { '': local }, isDurable: false });
   const deps = { shared, local: disk };
-  const splits = await makeSplits(shared, job.inputs, job.splitBytes ?? DEFAULT_SPLIT_BYTES);
+  const splits = await makeSplits(files, job.inputs, job.splitBytes ?? DEFAULT_SPLIT_BYTES);
   const tally = new Tally(
     splits.map(({ start, end }) => end - start),
     job.reduceTasks,
@@ -38,7 +41,7 @@ export async function runSequentialJob(
       failure: messageOf(error),
     });
   } finally {
-    shared.close();
+    files.close();
     disk.close();
   }
 }

@@ -1,5 +1,4 @@
-import { createHash } from 'node:crypto';
-import { createReadStream, mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DiskError, outputPath } from '@lockstep/api';
@@ -7,7 +6,8 @@ import { isTemporaryName, messageOf, writeWhole } from '@lockstep/files';
 import { lockDirectory, SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
 import { JobRefused } from './job-spec.ts';
 import { readManifest, writeManifest } from './manifest.ts';
-import { relate, type Relation } from './same-job.ts';
+import { digestOfFile } from './read-file.ts';
+import { differingInput, relate, type Relation } from './same-job.ts';
 
 /** A hidden folder next to the outputs. The job's file store doesn't expose it. */
 export const CONTROL = '.mr';
@@ -74,7 +74,8 @@ export class Workspace {
   static async open(out: string, job: Claim): Promise<Workspace> {
     const control = join(out, CONTROL);
     const names = await namesIn(out);
-    if (names.length > 0 && !names.includes(CONTROL))
+    // A job records itself before it writes anything else.
+    if (names.some((name) => name !== CONTROL) && (await readManifest(control)) === undefined)
       throw new JobRefused(`${out} is not empty and doesn't belong to a job: choose another --out.`);
     const lock = await lockFor(control, out);
     try {
@@ -84,7 +85,8 @@ export class Workspace {
       // had a typo.
       const isNew = stored === undefined || (related !== 'same' && (await outputsOf(out)).size === 0);
       const relation = isNew ? 'same' : related;
-      if (relation === 'different') throw anotherJob(out, await namesIn(out));
+      if (stored !== undefined && relation === 'different')
+        throw anotherJob(out, await namesIn(out), differingInput(stored, job.fingerprint));
       if (relation === 'same' && stored !== job.fingerprint) writeManifest(control, job.fingerprint);
       const isComplete = countOutputs(await namesIn(out), job.reduceTasks) === job.reduceTasks;
       const found = isNew ? 'new' : isComplete ? 'finished' : 'unfinished';
@@ -102,14 +104,25 @@ export class Workspace {
   async stage(): Promise<string> {
     await mkdir(this.#stage, { recursive: true });
     // An earlier run may have stopped while it published them.
-    await moveOutputs(this.#out, this.#stage);
+    await this.#moveOutputs(this.#out, this.#stage);
     return this.#stage;
   }
 
   /** Moves the committed outputs into the output folder. */
   async publish(): Promise<void> {
-    await moveOutputs(this.#stage, this.#out);
+    await this.#moveOutputs(this.#stage, this.#out);
     await rm(this.#stage, REMOVAL);
+  }
+
+  /** An output is only ever in one folder. So if both have its name, the visible file is the user's. */
+  async #moveOutputs(from: string, to: string): Promise<void> {
+    const names = outputNames(this.#reduceTasks).filter((name) => existsSync(join(from, name)));
+    const taken = names.find((name) => existsSync(join(to, name)));
+    if (taken !== undefined)
+      throw new JobRefused(
+        `The job didn't write ${join(this.#out, taken)}, but needs that name. Move the file, and run the command again.`,
+      );
+    for (const name of names) await rename(join(from, name), join(to, name));
   }
 
   /** An empty folder for outputs that must not be mixed with the committed ones yet. */
@@ -128,7 +141,11 @@ export class Workspace {
     const outputs = (await namesIn(scratch)).filter((name) => COMMITTED.test(name));
     for (const name of outputs) {
       const earlier = committed.get(name);
-      if (earlier === undefined || (await hashOf(join(scratch, name))) === (await hashOf(earlier))) continue;
+      if (
+        earlier === undefined ||
+        (await digestOfFile(join(scratch, name))) === (await digestOfFile(earlier))
+      )
+        continue;
       throw new JobRefused(
         `${this.#out} holds outputs of another version of Lockstep, which differ from this job's: remove it, or ` +
           'choose another --out.',
@@ -166,12 +183,10 @@ export class Workspace {
     return this.#sockets.addressesOf(ids);
   }
 
-  /** Removes everything except the outputs and the manifest. All of the job's processes must have exited. */
+  /** Removes the job's working files, which are all in `.mr`. All of the job's processes must have exited. */
   async clean(): Promise<void> {
-    for (const folder of [this.#out, this.#stage]) {
-      for (const name of await namesIn(folder))
-        if (name.startsWith('tmp-')) await rm(join(folder, name), { force: true });
-    }
+    for (const name of await namesIn(this.#stage))
+      if (name.startsWith('tmp-')) await rm(join(this.#stage, name), { force: true });
     for (const name of await namesIn(this.#control)) {
       if (
         name === NODES ||
@@ -192,7 +207,12 @@ export class Workspace {
 }
 
 /** An unfinished job hides its outputs, so its folder looks empty. */
-function anotherJob(out: string, names: readonly string[]): JobRefused {
+function anotherJob(out: string, names: readonly string[], input: string | undefined): JobRefused {
+  if (input !== undefined)
+    return new JobRefused(
+      `${out} belongs to another job, because the input ${input} was changed, added or removed: ` +
+        'remove the folder to start over, or choose another --out.',
+    );
   return new JobRefused(
     names.some((name) => COMMITTED.test(name))
       ? `${out} holds the outputs of another job (application, options, inputs, --reduce or --split differ): ` +
@@ -200,12 +220,6 @@ function anotherJob(out: string, names: readonly string[]): JobRefused {
       : `${out} holds an unfinished job with another application, options, inputs, --reduce or --split: ` +
           'remove it to start over, or choose another --out.',
   );
-}
-
-async function hashOf(file: string): Promise<string> {
-  const hash = createHash('sha256');
-  for await (const piece of createReadStream(file)) hash.update(piece as Buffer);
-  return hash.digest('hex');
 }
 
 async function lockFor(control: string, out: string): Promise<DirectoryLock> {
@@ -226,16 +240,13 @@ async function outputsOf(out: string): Promise<Map<string, string>> {
   return outputs;
 }
 
-async function moveOutputs(from: string, to: string): Promise<void> {
-  for (const name of await namesIn(from))
-    if (COMMITTED.test(name)) await rename(join(from, name), join(to, name));
+function outputNames(reduceTasks: number): string[] {
+  return Array.from({ length: reduceTasks }, (_, task) => outputPath('', task).slice(1));
 }
 
 function countOutputs(found: Iterable<string>, reduceTasks: number): number {
   const names = new Set(found);
-  return Array.from({ length: reduceTasks }, (_, task) => outputPath('', task).slice(1)).filter((name) =>
-    names.has(name),
-  ).length;
+  return outputNames(reduceTasks).filter((name) => names.has(name)).length;
 }
 
 async function namesIn(folder: string): Promise<string[]> {

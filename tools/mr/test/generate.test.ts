@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { generateText } from '../src/index.ts';
@@ -10,7 +10,7 @@ describe('generated text', () => {
 
   const generate = async (name: string, seed: string): Promise<Buffer[]> => {
     const paths = await generateText({ seed, files: 3, bytes: 300_000, words: 500, folder: folder.in(name) });
-    expect(paths).toEqual(readdirSync(folder.in(name)).map((file) => join(folder.in(name), file)));
+    expect(paths).toEqual(folder.outputs(name).map((file) => join(folder.in(name), file)));
     return paths.map((path) => readFileSync(path));
   };
   const digest = (files: readonly Buffer[]): string =>
@@ -21,6 +21,18 @@ describe('generated text', () => {
     expect(digest(await generate('b', '1'))).toBe(first);
     expect(digest(await generate('c', '2'))).not.toBe(first);
     expect(first).toBe('05873e68219fa213');
+  });
+
+  it('replaces text that was generated, but an edited or foreign file only by force', async () => {
+    const options = { seed: '1', files: 2, bytes: 100, words: 9, folder: folder.in('text') };
+    await generateText(options);
+    const [first = '', edited = ''] = await generateText({ ...options, seed: '2' });
+    appendFileSync(edited, 'my own line\n');
+    const before = [first, edited].map((path) => readFileSync(path, 'utf8'));
+    await expect(generateText(options)).rejects.toThrow(/text-01\.txt exists/);
+    expect([first, edited].map((path) => readFileSync(path, 'utf8'))).toEqual(before);
+    await generateText({ ...options, force: true });
+    expect(readFileSync(edited, 'utf8')).not.toContain('my own line');
   });
 
   it('has as many bytes and words as were asked for, in whole lines', async () => {

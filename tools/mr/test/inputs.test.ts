@@ -105,18 +105,29 @@ describe('the input of a job', () => {
     ).rejects.toThrow('There is no encoding cp850.');
   });
 
-  it('includes all files below a folder, except hidden files and job outputs', async () => {
+  it('includes all files below a folder, except hidden files', async () => {
     folder.write('in/one.txt', 'one\n');
     folder.write('in/below/deeper/two.txt', 'two\n');
     folder.write('in/.git/config', 'hidden\n');
-    folder.write(
-      'in/counts/.mr/job.json',
-      JSON.stringify({ version: 'lockstep-mr/2', job: '{"reduceTasks":1}' }),
-    );
-    folder.write('in/counts/part-00000', 'output 1\n');
     symlinkSync('..', folder.in('in/below/up'));
     expect((await folder.runHere('word-count', [folder.in('in')])).sort()).toEqual(['one 1', 'two 1']);
-    expect(await folder.runHere('word-count', [folder.in('in/counts')])).toEqual(['output 1']);
+  });
+
+  it("may be a folder with the job's own outputs in it, but not with another job's", async () => {
+    folder.write('in/one.txt', 'one\n');
+    const run = (out: string, input = 'in') =>
+      folder.run('word-count', [folder.in(input)], { out: folder.in(out), workers: 'sequential' });
+    await run('in/counts');
+    expect(await run('in/counts')).toMatchObject({ end: 'finished-before' });
+    await expect(run('total')).rejects.toThrow(/counts holds another job's outputs/);
+    await expect(run('in/counts', 'in/counts/part-00000')).rejects.toThrow(/contains the input/);
+    expect(await folder.runHere('word-count', [folder.in('in/counts')])).toEqual(['one 1']);
+  });
+
+  it('counts toward the limit on map tasks with the size that it unpacks to', async () => {
+    const half = gzipSync('a\n'.repeat(300_000));
+    const inputs = [folder.write('a.gz', half), folder.write('b.gz', half)];
+    await expect(folder.run('sort', inputs, { splitBytes: 1 })).rejects.toThrow('at most 1000000 map tasks');
   });
 
   it("leaves out Hadoop's metadata unless it is named, but keeps other names with an underscore", async () => {

@@ -16,6 +16,14 @@ describe('a job', () => {
     expect(folder.outputs()).toEqual(['diary.txt']);
   });
 
+  it("leaves the user's files in its output folder alone", async () => {
+    const run = () => folder.run('word-count', [text], { workers: 'sequential', reduceTasks: 1 });
+    await run();
+    for (const name of ['part-7', 'tmp-notes.txt']) folder.write(`out/${name}`, 'mine\n');
+    await run();
+    expect(folder.outputs()).toEqual(['part-00000', 'part-7', 'tmp-notes.txt']);
+  });
+
   it('refuses the folder of another job, however that job differs', async () => {
     await folder.run('word-count', [text]);
     const other = folder.write('other.txt', 'three\n');

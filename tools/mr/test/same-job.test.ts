@@ -65,6 +65,8 @@ it.each([
   [{ app: 'grep:1' }, { app: 'sort:2' }, 'different'],
   [{ app: 'file:1' }, { app: 'file:2' }, 'different'],
   [{ app: 'file:1' }, { app: 'file:1' }, 'same'],
+  [{ app: 'file:1' }, { app: 'file:1', contents: ['a'] }, 'unverified'],
+  [{ app: 'file:1', contents: ['b'] }, { app: 'file:1', contents: ['a'] }, 'different'],
   [{}, { app: 'file:2', code: '2' }, 'unverified'],
   [{ reduceTasks: 2 }, { app: 'file:2', reduceTasks: 3 }, 'different'],
   [{ app: 'grep:1', code: '1' }, { app: 'grep:1', code: '2' }, 'different'],

@@ -38,6 +38,10 @@ describe('a job whose last reduce task fails', () => {
     await expect(findInputs([folder.in('out'), folder.in('text')])).rejects.toThrow(/out is unfinished/);
     await expect(folder.run('word-count', [folder.in('text')])).rejects.toThrow(/holds an unfinished job/);
 
+    const foreign = folder.write('out/part-00000', 'mine\n');
+    await expect(run()).rejects.toThrow(/didn't write .*part-00000/);
+    rmSync(foreign);
+
     folder.write('fixed', '');
     expect(await run()).toMatchObject({ end: 'succeeded', committed: 3 });
     expect(folder.lines()).toEqual(['0', '1', '2']);
@@ -78,16 +82,4 @@ it('a job or a text beyond a limit is refused before anything is written', async
   );
   await expect(folder.generate(10, 1e9)).rejects.toThrow('--words can be at most');
   expect(folder.outputs('')).toEqual(['text']);
-});
-
-it('a job fails with the reason if its input disappears', async () => {
-  const text = folder.write('text', 'a\n'.repeat(4));
-  const other = folder.write('other', 'b\n');
-  const app = folder.write(
-    'app.ts',
-    `import { rmSync } from 'node:fs';
-    export const app = { map: () => rmSync(${JSON.stringify(other)}, { force: true }), reduce() {} };`,
-  );
-  const { end, failure } = await folder.run(app, [text, other], { workers: 1 });
-  expect([end, failure]).toEqual(['failed', expect.stringContaining(`there is no file ${other}`)]);
 });

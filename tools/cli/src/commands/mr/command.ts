@@ -69,6 +69,7 @@ function addInput(mr: Command, io: Io, settle: Settle): void {
     .addOption(new Option('--files <n>', 'number of files').default(8).argParser(parseCount))
     .addOption(new Option('--bytes <n>', 'total size').default(30_000_000, '30MB').argParser(parseBytes))
     .addOption(new Option('--words <n>', 'distinct words').default(20_000).argParser(parseCount))
+    .option('--force', "also replace files that this command didn't generate")
     .action(async (folder: string, options: MrInputOptions) => {
       const { mrInput } = await import('./input.ts');
       settle(await mrInput(io, folder, options));

@@ -9,6 +9,7 @@ export interface MrInputOptions {
   readonly files: number;
   readonly bytes: number;
   readonly words: number;
+  readonly force?: true;
 }
 
 /** Generates text and prints the file paths. */
