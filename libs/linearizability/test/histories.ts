@@ -278,8 +278,8 @@ export function counterActions(amounts: readonly number[]): fc.Arbitrary<Action<
   return fc.oneof(add, read);
 }
 
-export function counterOutputs(state: number, input: CounterInput): number | undefined {
-  return input.op === 'read' ? state : undefined;
+export function counterOutputs(state: number | bigint, input: CounterInput): number | undefined {
+  return input.op === 'read' ? Number(state) : undefined;
 }
 
 export function setActions(ops: readonly SetInput['op'][]): fc.Arbitrary<Action<SetInput, boolean>> {

@@ -45,6 +45,10 @@ describe('a Jepsen history', () => {
     ['a vector with comments', `\uFEFF; a run {of three}\n[${maps.join(' ; next\n ')}] ; done\n\n`],
     ['a list on one line', `(${maps.join(' ')})`],
     ['records', maps.map((map) => `#jepsen.history.Op${map.replaceAll(',', ',\n')}`).join('\n')],
+    [
+      "Knossos's records, which have the index -1 until it numbers them",
+      `[${maps.map((map) => `#knossos.op.Op${map.replace(/}$/, ', :index -1}')}`).join(' ')}]`,
+    ],
     ['JSON lines', objects.map((one) => JSON.stringify(one)).join('\n')],
     ['a JSON array', JSON.stringify(objects, null, 2)],
   ])('can be written as %s', async (_, text) => {

@@ -120,7 +120,8 @@ export class Workspace {
     const taken = names.find((name) => existsSync(join(to, name)));
     if (taken !== undefined)
       throw new JobRefused(
-        `The job didn't write ${join(this.#out, taken)}, but needs that name. Move the file, and run the command again.`,
+        `The job didn't write ${join(this.#out, taken)}, but needs that name. ` +
+          'Move the file, and run the command again.',
       );
     for (const name of names) await rename(join(from, name), join(to, name));
   }

@@ -4,12 +4,21 @@ import { keyArgument } from '../shown-key.ts';
 import { unknownOperation, type Decoded, type Format, type RecordedOperation } from './format.ts';
 import type { CounterInput } from './operations.ts';
 
+/** A sum is a bigint only while it's too large for an exact number, so equal sums are equal states. */
+type Sum = number | bigint;
+
+function add(sum: Sum, amount: number): Sum {
+  if (typeof sum === 'number' && Math.abs(sum + amount) <= Number.MAX_SAFE_INTEGER) return sum + amount;
+  const exact = BigInt(sum) + BigInt(amount);
+  return Number.isSafeInteger(Number(exact)) ? Number(exact) : exact;
+}
+
 /** Counters that start at 0. */
-export const counter: TextModel<number, CounterInput, number> = {
+export const counter: TextModel<Sum, CounterInput, number> = {
   name: 'counter',
   initial: 0,
   step(state, input, output) {
-    if (input.op === 'add') return state + input.by;
+    if (input.op === 'add') return add(state, input.by);
     return output === undefined || output === state ? state : undefined;
   },
   partition: (input) => input.key,
@@ -36,4 +45,4 @@ function decode({ key, op, arg, out, returned }: RecordedOperation): Decoded<Cou
 }
 
 /** The file format for {@link counter}. */
-export const counterFormat: Format<number, CounterInput, number> = { model: counter, decode };
+export const counterFormat: Format<Sum, CounterInput, number> = { model: counter, decode };

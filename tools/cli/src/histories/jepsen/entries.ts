@@ -153,8 +153,8 @@ function ednEntries(lines: readonly string[]): Entry[] {
     keywordAs: 'string',
     listAs: 'array',
     setAs: 'set',
-    // Newer versions of Jepsen print an operation as a record.
-    tagHandlers: { 'jepsen.history.Op': (map) => map },
+    // Knossos and newer versions of Jepsen print an operation as a record.
+    tagHandlers: { 'jepsen.history.Op': (map) => map, 'knossos.op.Op': (map) => map },
   });
   const parse = (text: string, place: string): unknown[] => {
     try {
