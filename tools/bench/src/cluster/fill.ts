@@ -44,7 +44,10 @@ async function fill(store: RunningLockstep, redis: Redis, bytes: number): Promis
   show('keys', 'values, MiB', 'elections', 'written, MiB', 'longest pause, ms', 'peak memory, MiB');
   while (!isFull) {
     const began = performance.now();
+    const expected = keys.length + batchSize(bytes);
     await Promise.all(Array.from({ length: batchSize(bytes) }, () => set(next++)));
+    // A write gives up before a long pause is over, but a read waits for its end.
+    if (keys.length < expected) await redis.get('0');
     longestMs = Math.max(longestMs, performance.now() - began);
     if ((keys.length * bytes < rowAt || rowAt >= maxBytes) && !isFull) continue;
     await redis.get('0');

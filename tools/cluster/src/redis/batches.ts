@@ -83,7 +83,10 @@ function runInOrder(batches: readonly (readonly Sent[])[], runner: BatchRunner):
 }
 
 /** A batch that can't run as a whole runs in halves. Retrying it instead could lose to other clients forever. */
-async function answer(batch: readonly Sent[], runner: BatchRunner): Promise<readonly Reply[]> {
+async function answer(
+  batch: readonly Sent[],
+  runner: BatchRunner,
+): Promise<readonly (Reply | Promise<Reply>)[]> {
   try {
     const replies = await runner.attempt(batch);
     if (replies !== undefined) return replies;
@@ -93,5 +96,5 @@ async function answer(batch: readonly Sent[], runner: BatchRunner): Promise<read
     if (!canSplit) return batch.map(({ command }) => toError(error, command.isWrite));
   }
   const middle = Math.ceil(batch.length / 2);
-  return Promise.all(runInOrder([batch.slice(0, middle), batch.slice(middle)], runner));
+  return runInOrder([batch.slice(0, middle), batch.slice(middle)], runner);
 }

@@ -1,4 +1,4 @@
-/** The timeout for a request. It allows for several elections and a server restart. */
+/** The timeout for a request. It allows for several elections and a server restart. See also deadline.ts. */
 export const REQUEST_TIMEOUT_MS = 10_000;
 
 /** Thrown when a request times out. A write may still take effect. */

@@ -52,6 +52,8 @@ export class Connection {
   isOver = false;
   /** True if the client is allowed to use the store. */
   isTrusted: boolean;
+  /** The name of the client's library, if it has sent that. */
+  library = '';
   readonly #id: number;
   readonly #parts: ConnectionParts;
   #name = '';
@@ -68,7 +70,7 @@ export class Connection {
     'client|id': { arity: 2, run: () => this.#id },
     'client|getname': { arity: 2, run: () => (this.#name === '' ? null : this.#name) },
     'client|setname': { arity: 3, run: ([name = '']) => this.#setName(name) },
-    'client|setinfo': { arity: 4, run: () => OK },
+    'client|setinfo': { arity: 4, run: ([field = '', value = '']) => this.#setInfo(field, value) },
     command: { arity: -1, run: () => this.#describe(this.#allNames()) },
     'command|count': { arity: 2, run: () => this.#allNames().length },
     'command|info': {
@@ -166,6 +168,11 @@ export class Connection {
 
   #setName(name: string): Reply {
     this.#name = checkClientName(name);
+    return OK;
+  }
+
+  #setInfo(field: string, value: string): Reply {
+    if (field.toLowerCase() === 'lib-name') this.library = value;
     return OK;
   }
 

@@ -1,7 +1,10 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
-import { MAX_CLIENTS } from './limits.ts';
+import type { Deadline } from './deadline.ts';
+import { Inbox } from './inbox.ts';
+import { MAX_CLIENTS, MAX_LINE_BYTES, MAX_REQUEST_BYTES } from './limits.ts';
+import { Pulse } from './pulse.ts';
 import { encodeReply } from './reply.ts';
 import { RequestReader } from './request-reader.ts';
 import { Session } from './session.ts';
@@ -25,6 +28,7 @@ export class FrontEnd {
   readonly #maxClients: number;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
+  readonly #pulse = new Pulse();
   #sessions = 0;
   /** The number of commands answered. */
   answered = 0;
@@ -55,6 +59,7 @@ export class FrontEnd {
   }
 
   async close(): Promise<void> {
+    this.#pulse.stop();
     for (const socket of this.#sockets) socket.destroy();
     await new Promise((resolve) => this.#server.close(resolve));
   }
@@ -78,21 +83,28 @@ export class FrontEnd {
     finish(socket);
   }
 
-  /** Reads more input only after sending the replies. This slows down a client that sends without reading. */
+  /** Runs more commands only after sending the replies. This slows down a client that sends without reading. */
   async #converse(socket: Socket, session: Session): Promise<void> {
     const { connection } = session;
+    using inbox = new Inbox(socket, () => (connection.isTrusted ? MAX_REQUEST_BYTES : MAX_LINE_BYTES));
     const reader = new RequestReader();
-    const hasMore = (): boolean => !reader.isEmpty || socket.readableLength > 0;
+    const hasMore = (): boolean => !reader.isEmpty || !inbox.isEmpty;
     let batchSize = FIRST_BATCH;
-    for await (const chunk of socket.iterator({ destroyOnReturn: false })) {
-      reader.push(chunk as Uint8Array);
+    for (;;) {
+      const { deadline } = session;
+      const isIdle = inbox.isEmpty;
+      if (isIdle) deadline.suspend();
+      const chunk = await inbox.next();
+      if (chunk === undefined) return;
+      if (isIdle) deadline.restart(this.#pulse.earliestArrival);
+      reader.push(chunk);
       for (;;) {
         reader.isTrusted = connection.isTrusted;
         // Parse one command at a time until the client is authenticated, because authentication raises the size
         // limits.
         const requests = reader.take(connection.isTrusted ? batchSize : 1);
         if (requests.length === 0) break;
-        const bytes = await this.#send(socket, session.answers(requests, hasMore));
+        const bytes = await this.#send(socket, session.answers(requests, hasMore), deadline);
         if (connection.isOver || socket.destroyed) return;
         batchSize = bytes > SHORT_ANSWERS_BYTES ? 1 : Math.min(2 * batchSize, MAX_BATCH);
       }
@@ -101,15 +113,28 @@ export class FrontEnd {
   }
 
   /** Resolves with the size of the replies. */
-  async #send(socket: Socket, answers: AsyncIterable<string>): Promise<number> {
+  async #send(socket: Socket, answers: AsyncIterable<string>, deadline: Deadline): Promise<number> {
     let bytes = 0;
     for await (const answer of answers) {
       this.answered++;
       bytes += answer.length;
-      if (socket.writable && !socket.write(answer, 'latin1')) await drained(socket);
+      if (socket.writable && !writeSoon(socket, answer)) {
+        deadline.suspend();
+        await drained(socket);
+      }
+      deadline.restart();
     }
     return bytes;
   }
+}
+
+/** Replies that are ready together share one system call. Returns false if the socket's buffer is full. */
+function writeSoon(socket: Socket, answer: string): boolean {
+  if (socket.writableCorked === 0) {
+    socket.cork();
+    process.nextTick(() => socket.uncork());
+  }
+  return socket.write(answer, 'latin1');
 }
 
 /**
@@ -119,8 +144,7 @@ export class FrontEnd {
 function finish(socket: Socket): void {
   if (socket.destroyed) return;
   socket.end();
-  // The previous reader releases the socket in the next tick.
-  setImmediate(() => socket.resume());
+  socket.resume();
   const timer = setTimeout(() => socket.destroy(), LINGER_MS);
   socket.on('close', () => clearTimeout(timer));
 }

@@ -1,5 +1,6 @@
 import { inBatches } from './batches.ts';
 import type { Clerks } from './clerks.ts';
+import { checkInTime } from './deadline.ts';
 import { KeyQueues } from './key-queues.ts';
 import { KvBatches } from './kv-batches.ts';
 import type { BatchingClerk } from './kv-batches.ts';
@@ -70,8 +71,10 @@ export class KvStrings implements Store<StringCommand> {
     if (command.isSum !== true) throw new RedisError(`ERR ${name.toUpperCase()} is not supported: ${REASON}`);
     if (!this.#batches.isAvailable) return this.#countKeyByKey(sent);
     let sum = 0;
-    for (const some of toRequests(keys))
+    for (const some of toRequests(keys)) {
+      checkInTime([sent]);
       sum += await (command.isWrite ? this.#clear(some) : this.#batches.count(some));
+    }
     return sum;
   }
 

@@ -1,5 +1,6 @@
 import type { LogClerk, Range, ReadLines } from '../log.ts';
 import type { Clerks } from './clerks.ts';
+import { checkInTime } from './deadline.ts';
 import { MAX_ARGUMENTS, MAX_REPLY_BYTES } from './limits.ts';
 import { replyTooLarge, sizeOf, Status, type Reply } from './reply.ts';
 import type { Request } from './request-reader.ts';
@@ -117,7 +118,10 @@ export class LogLists implements Store<ListCommand> {
     const lines = commands.flatMap(({ args }) => args.slice(1));
     try {
       const writes = lines.map((value) => ({ key, value }));
-      const append = (): Promise<number> => this.#clerks.ask((clerk) => clerk.append(key, lines));
+      const append = async (): Promise<number> => {
+        checkInTime(commands);
+        return this.#clerks.ask((clerk) => clerk.append(key, lines));
+      };
       let length = (await this.#admit(writes, append)) - lines.length;
       return commands.map(({ args }) => (length += args.length - 1));
     } catch (error) {

@@ -1,5 +1,6 @@
 import type { KvClerk } from '@lockstep/api';
 import type { Clerks } from './clerks.ts';
+import { checkInTime } from './deadline.ts';
 import type { KeyQueues } from './key-queues.ts';
 import { execute, executeWithoutReading, fromStored, toStored } from './keyspace.ts';
 import type { Reply } from './reply.ts';
@@ -32,19 +33,25 @@ export class OneKey {
     const { replies, written } = blind;
     const value = toStored(written.get(key));
     if (written.has(key))
-      await this.#admit([{ key, value }], () => this.#clerks.ask((clerk) => clerk.put(key, value)));
+      await this.#admit([{ key, value }], () => this.#ask(commands, (clerk) => clerk.put(key, value)));
     return replies;
   }
 
   async #readFirst(key: string, commands: readonly Sent[]): Promise<readonly Reply[]> {
     for (;;) {
-      const { value, version } = await this.#clerks.ask((clerk) => clerk.get(key));
+      const { value, version } = await this.#ask(commands, (clerk) => clerk.get(key));
       const { replies, written } = execute(commands, new Map([[key, fromStored(value)]]));
       if (!written.has(key)) return replies;
       const next = toStored(written.get(key));
       const write = { key, value: next, isDeletion: next === '' && value !== '' };
-      const put = (): Promise<unknown> => this.#clerks.ask((clerk) => clerk.putIf(key, next, version));
+      const put = (): Promise<unknown> => this.#ask(commands, (clerk) => clerk.putIf(key, next, version));
       if ((await this.#admit([write], put)) !== undefined) return replies;
     }
+  }
+
+  /** The commands may have become overdue while they waited for their turn, a read or room. */
+  async #ask<T>(commands: readonly Sent[], request: (clerk: KvClerk) => Promise<T>): Promise<T> {
+    checkInTime(commands);
+    return this.#clerks.ask(request);
   }
 }

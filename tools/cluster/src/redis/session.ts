@@ -1,10 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { checkArity, Connection, hasArity } from './connection.ts';
 import type { ConnectionParts, OwnCommand } from './connection.ts';
+import { Deadline } from './deadline.ts';
 import { MAX_ARGUMENTS, MAX_REPLY_BYTES, MAX_REQUEST_BYTES } from './limits.ts';
 import { encodeReply, OK, RedisError, replyTooLarge, sizeOf, Status } from './reply.ts';
 import type { Reply } from './reply.ts';
 import type { Received, Request } from './request-reader.ts';
+import { notStarted } from './steps.ts';
 import { NotExecuted, NotStarted, OutcomeUnknown, toError } from './store.ts';
 import type { SentCommand, Store } from './store.ts';
 
@@ -42,6 +44,8 @@ type Found = SentCommand | (() => Reply | Promise<Reply>);
 /** Runs one client's commands in order. */
 export class Session {
   readonly connection: Connection;
+  /** The deadline of the current pipeline. Commands that timed out keep theirs. */
+  deadline: Deadline = this.#newDeadline();
   readonly #parts: SessionParts;
   /** The commands queued since MULTI. */
   #queue: Found[] | undefined;
@@ -65,7 +69,11 @@ export class Session {
   /** @param id the connection's number within its front end. */
   constructor(id: number, parts: SessionParts) {
     this.#parts = parts;
-    this.connection = new Connection(id, { ...parts, others: { ...parts.store.commands, ...this.#own } });
+    this.connection = new Connection(id, {
+      ...parts,
+      info: (sections) => this.#inTime(parts.info(sections)),
+      others: { ...parts.store.commands, ...this.#own },
+    });
   }
 
   /**
@@ -85,10 +93,10 @@ export class Session {
       return encodeReply(sizeOf(reply) > MAX_REPLY_BYTES ? replyTooLarge() : reply, connection.protocol);
     };
     for (let place = 0; place < requests.length && !connection.isOver;) {
-      const sent = this.#forStore(requests.slice(place));
+      const sent = this.#forStore(requests, place);
       place += sent.length;
       if (sent.length > 0) {
-        const replies = this.#isInDoubt ? sent.map(() => new NotStarted()) : this.#parts.store.run(sent);
+        const replies = this.#canStart ? this.#parts.store.run(sent) : notStarted(sent);
         for (const reply of replies) yield encode(await reply);
         continue;
       }
@@ -109,16 +117,35 @@ export class Session {
    */
   caughtUp(): void {
     this.#isInDoubt = false;
+    this.deadline = this.#newDeadline();
     if (this.#queue !== undefined) return;
     this.#mustAbort = false;
     this.#hasWrite = false;
   }
 
-  /** Returns the leading requests that can go straight to the store. */
-  #forStore(requests: readonly Received[]): SentCommand[] {
+  /** go-redis sets one timeout for all replies to a pipeline. The other clients that we know time each read. */
+  #newDeadline(): Deadline {
+    return new Deadline(() => this.connection.library.startsWith('go-redis'));
+  }
+
+  /** Reads may wait for as long as the store does, because it's harmless if their client sends them again. */
+  get #writeDeadline(): Deadline | undefined {
+    return this.#hasWrite ? this.deadline : undefined;
+  }
+
+  get #canStart(): boolean {
+    return !this.#isInDoubt && this.#writeDeadline?.hasPassed !== true;
+  }
+
+  #inTime<T>(work: Promise<T>): Promise<T> {
+    return this.#writeDeadline?.race(work) ?? work;
+  }
+
+  /** Returns the consecutive requests, from this place on, that can go straight to the store. */
+  #forStore(requests: readonly Received[], from: number): SentCommand[] {
     const commands: SentCommand[] = [];
     if (this.#queue !== undefined || !this.connection.isTrusted) return commands;
-    for (const request of requests) {
+    for (const request of requests.slice(from)) {
       const found = this.#asSent(request);
       if (found === undefined || !hasArity(found.command, found.args)) break;
       commands.push(found);
@@ -134,7 +161,7 @@ export class Session {
   #findOnData(name: string, args: Request): SentCommand | undefined {
     const { commands } = this.#parts.store;
     const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
-    return command && { name, command, args };
+    return command && { name, command, args, deadline: this.#writeDeadline };
   }
 
   async #answer(word: string, args: Request): Promise<Reply> {
@@ -216,9 +243,9 @@ export class Session {
     const { store } = this.#parts;
     if (store.transact === undefined)
       throw new RedisError('EXECABORT Transaction discarded: this store has no transactions');
-    if (this.#isInDoubt) throw new NotStarted();
+    if (!this.#canStart) throw new NotStarted();
     try {
-      return await store.transact(commands);
+      return await this.#inTime(store.transact(commands));
     } catch (error) {
       throw toError(
         error,

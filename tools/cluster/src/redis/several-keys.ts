@@ -1,4 +1,5 @@
 import type { KvEntry, ShardWrite, TransactionOutcome } from '@lockstep/api';
+import { checkInTime, isOverdue } from './deadline.ts';
 import type { KeyQueues } from './key-queues.ts';
 import { execute, executeWithoutReading, fromStored, toStored } from './keyspace.ts';
 import { MAX_STRING_BYTES } from './limits.ts';
@@ -15,6 +16,8 @@ export interface Transactions {
   /** Like the sharded clerk's `transact`, but it may also fail to commit for reasons of its own. */
   transact(reads: readonly string[], writes: readonly ShardWrite[]): Promise<TransactionOutcome>;
 }
+
+const CONFLICT: TransactionOutcome = { hasCommitted: false, entries: [] };
 
 type Entries = ReadonlyMap<string, KvEntry | undefined>;
 
@@ -40,6 +43,7 @@ export class SeveralKeys {
   /** Retries until the commands have taken effect. The store must be able to read values of any length. */
   async run(commands: readonly Sent[]): Promise<readonly Reply[]> {
     for (;;) {
+      checkInTime(commands);
       const replies = await this.#attempt(commands, Infinity);
       if (replies !== undefined) return replies;
     }
@@ -71,7 +75,8 @@ export class SeveralKeys {
     const reads = keysToRead(commands).filter((key) => !peeked.has(key));
     const { hasCommitted, entries } = await this.#admit(
       writes.map((write) => ({ ...write, isDeletion })),
-      () => this.#store.transact(reads, writes),
+      // A batch may be shared with clients that still have time. After a conflict, each one goes on by itself.
+      async () => (isOverdue(commands) ? CONFLICT : this.#store.transact(reads, writes)),
     );
     if (!hasCommitted) return undefined;
     return execute(commands, new Map([...values, ...valuesOf(byKey(reads, entries))])).replies;

@@ -1,9 +1,10 @@
+import { isOverdue } from './deadline.ts';
 import type { Reply } from './reply.ts';
-import { NotStarted, Unavailable } from './store.ts';
+import { NotStarted, toError, Unavailable, type SentCommand } from './store.ts';
 
 /** Commands that start together. */
 export interface Step {
-  readonly commands: readonly unknown[];
+  readonly commands: readonly SentCommand[];
 }
 
 /**
@@ -19,17 +20,40 @@ export function inSteps<S extends Step>(
   let before: Promise<readonly Reply[]> = Promise.resolve([]);
   return steps.flatMap((step) => {
     const begun = before.then((replies) =>
-      replies.some((reply) => reply instanceof Unavailable)
-        ? step.commands.map(() => Promise.resolve(new NotStarted()))
-        : begin(step),
+      replies.some((reply) => reply instanceof Unavailable) || isOverdue(step.commands)
+        ? notStarted(step.commands)
+        : byDeadline(step, begin(step)),
     );
     before = begun.then((answers) => Promise.all(answers));
     return step.commands.map((_, place) => begun.then((answers) => answers[place] ?? null));
   });
 }
 
+/** Returns the replies to commands that are skipped. */
+export function notStarted(commands: readonly unknown[]): Promise<Reply>[] {
+  const reply = Promise.resolve(new NotStarted());
+  return commands.map(() => reply);
+}
+
+/** Replaces the replies that aren't ready by their client's deadline with errors. */
+function byDeadline({ commands }: Step, answers: readonly Promise<Reply>[]): readonly Promise<Reply>[] {
+  const all = commands[0]?.deadline?.race(Promise.all(answers));
+  if (all === undefined) return answers;
+  return commands.map(({ command }, place) => {
+    const answer = answers[place] ?? null;
+    const atTheLatest = all.then(
+      () => answer,
+      (error: unknown) => toError(error, command.isWrite),
+    );
+    return Promise.race([answer, atTheLatest]);
+  });
+}
+
 /** Splits one promise for all replies into a promise per command. */
-export function eachOf(commands: readonly unknown[], answers: Promise<readonly Reply[]>): Promise<Reply>[] {
+export function eachOf(
+  commands: readonly unknown[],
+  answers: Promise<readonly (Reply | Promise<Reply>)[]>,
+): Promise<Reply>[] {
   return commands.map(async (_, place) => (await answers)[place] ?? null);
 }
 

@@ -1,5 +1,6 @@
 import { messageOf } from '@lockstep/files';
 import { Unanswered } from './clerks.ts';
+import type { Timed } from './deadline.ts';
 import { RedisError } from './reply.ts';
 import type { Reply } from './reply.ts';
 import type { Request } from './request-reader.ts';
@@ -15,7 +16,7 @@ export interface StoreCommand {
 }
 
 /** A command that a client sent. */
-export interface SentCommand<Command extends StoreCommand = StoreCommand> {
+export interface SentCommand<Command extends StoreCommand = StoreCommand> extends Timed {
   readonly name: string;
   readonly command: Command;
   /** The words after the command's name. */
@@ -57,7 +58,8 @@ export class OutOfMemory extends RedisError {
   }
 }
 
-const NO_ANSWER = 'The servers did not respond (no majority, or no leader that this node can reach)';
+const NO_ANSWER =
+  'The servers did not respond in time (busy, no majority, or no leader that this node can reach)';
 
 /** The reply to a command when no server responded in time. */
 export class Unavailable extends RedisError {}
@@ -65,6 +67,7 @@ export class Unavailable extends RedisError {}
 /** The command had no effect. Clients retry `CLUSTERDOWN`, because Redis sends it only before it runs a command. */
 export class NotExecuted extends Unavailable {
   readonly #fate: string;
+  #withoutRetry: RedisError | undefined;
 
   constructor(fate: string) {
     super(`CLUSTERDOWN ${NO_ANSWER}; ${fate}`);
@@ -73,11 +76,11 @@ export class NotExecuted extends Unavailable {
 
   /** Returns the same error, but with a code that stops clients from retrying. */
   withoutRetry(): RedisError {
-    return new RedisError(`ERR ${NO_ANSWER}; ${this.#fate}`);
+    return (this.#withoutRetry ??= new RedisError(`ERR ${NO_ANSWER}; ${this.#fate}`));
   }
 }
 
-/** The command was skipped, because an earlier command of its pipeline has timed out. */
+/** The command was skipped, because its pipeline has timed out. */
 export class NotStarted extends NotExecuted {
   constructor() {
     super('this command was not started');
