@@ -5,8 +5,8 @@ import type { Sweep, Write, WriteResult } from '@lockstep/rsm';
 import type { Read, Written } from '../group/messages.ts';
 import type { OperationId } from '../group/operation.ts';
 import { SequenceWindow } from '../sequence-window.ts';
-import type { Transacted } from '../transactions/messages.ts';
-import { partsOf } from '../transactions/parts.ts';
+import type { MeasuredEntry, ReadMode, Transacted } from '../transactions/messages.ts';
+import { extraMsFor, partsOf } from '../transactions/parts.ts';
 import { ShardRouter } from './shard-router.ts';
 
 /** A transaction takes a few more round trips than a write. */
@@ -49,22 +49,34 @@ class Clerk implements ShardClerk {
     return this.#write({ op: 'put-if', key, value, version });
   }
 
-  async transact(reads: readonly string[], writes: readonly ShardWrite[]): Promise<TransactionOutcome> {
+  async transact(
+    reads: readonly string[],
+    writes: readonly ShardWrite[],
+    mode: ReadMode = {},
+  ): Promise<TransactionOutcome> {
     // The first shard is the coordinator. If two transactions conflict on that shard, the later one doesn't hold any
     // other locks yet.
-    const shard = partsOf(reads, writes)[0]?.shard;
+    const parts = partsOf(reads, writes);
+    const shard = parts[0]?.shard;
     if (shard === undefined) return { hasCommitted: true, entries: [] };
     return this.#once(shard, async (id) => {
-      const command = { kind: 'transact', ...id, reads, writes } as const;
+      const command = { kind: 'transact', ...id, reads, writes, ...mode } as const;
       const reply = await this.#router.ask<Transacted>(
         shard,
         (server, options) => server.transact(command, options),
-        TRANSACTION_TIMEOUT_MS,
+        TRANSACTION_TIMEOUT_MS + extraMsFor(parts),
       );
       if (reply.kind === 'settled')
         throw new Error('a group took a pending transaction for a late duplicate');
       return reply.outcome;
     });
+  }
+
+  /** For `lockstep run`: returns the lengths of these keys' values, and empties the keys of `deletions` atomically. */
+  async measure(keys: readonly string[], deletions: readonly string[]): Promise<number[]> {
+    const writes = deletions.map((key) => ({ key, value: '' }));
+    const { entries } = await this.transact(keys, writes, { readsLengths: true });
+    return entries.map(({ value, length }: MeasuredEntry) => length ?? value.length);
   }
 
   /** Frees the room of deleted keys, for `lockstep run`. It isn't in the lab's contract, since versions then jump. */

@@ -71,7 +71,7 @@ export class TransactionMachine {
     const known = this.look(command) ?? this.obstacle(command);
     if (known !== undefined) return known;
 
-    const parts = partsOf(reads, writes);
+    const parts = partsOf(reads, writes, command);
     const local = this.#local(parts);
     const number = home.coordinator.begin(command);
     const id = { shard: command.shard, number };

@@ -23,8 +23,19 @@ export interface TransactionId {
   readonly number: number;
 }
 
+/** How a transaction reads. This isn't part of the lab. */
+export interface ReadMode {
+  /** The entries come back as {@link MeasuredEntry}, so long values stay out of the messages and the log. */
+  readonly readsLengths?: true;
+}
+
+/** An entry whose value is left out. A server that doesn't know {@link ReadMode} sends the value instead. */
+export interface MeasuredEntry extends KvEntry {
+  readonly length?: number;
+}
+
 /** The reads and writes of a transaction that fall into one shard. */
-export interface Part {
+export interface Part extends ReadMode {
   readonly shard: number;
   readonly reads: readonly string[];
   readonly writes: readonly ShardWrite[];
@@ -42,7 +53,7 @@ export type Vote =
   | { readonly kind: 'away' };
 
 /** A clerk's transaction. The session on the coordinator shard ensures that it runs only once. */
-export interface TransactInSession extends OperationId {
+export interface TransactInSession extends OperationId, ReadMode {
   readonly kind: 'transact';
   readonly settledBelow: number;
   readonly reads: readonly string[];

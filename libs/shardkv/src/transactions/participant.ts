@@ -1,8 +1,9 @@
+import type { KvEntry } from '@lockstep/api';
 import type { Store } from '@lockstep/rsm';
 import { AttemptFilter } from './attempt-filter.ts';
 import type { StoredAttemptFilter } from './attempt-filter.ts';
 import { Locks } from './locks.ts';
-import type { Part, TransactionId, Vote } from './messages.ts';
+import type { MeasuredEntry, Part, TransactionId, Vote } from './messages.ts';
 
 /** A part that is waiting for the decision. */
 export interface Prepared {
@@ -96,10 +97,11 @@ export class Participant {
    * Locked values don't change, so a repeated vote has the same values. A sweep may raise the version of an empty key,
    * and so turn `holds` false. The coordinator decides only once, and either vote is safe.
    */
-  #votePrepared({ reads, writes }: Part): Vote {
+  #votePrepared({ reads, writes, readsLengths }: Part): Vote {
+    const entries = reads.map((key) => this.#store.get(key));
     return {
       kind: 'prepared',
-      entries: reads.map((key) => this.#store.get(key)),
+      entries: readsLengths ? entries.map(measured) : entries,
       holds: writes.every(
         ({ key, version }) => version === undefined || version === this.#store.get(key).version,
       ),
@@ -109,6 +111,10 @@ export class Participant {
   #filter(coordinator: number): AttemptFilter {
     return this.#filters.getOrInsertComputed(coordinator, () => new AttemptFilter());
   }
+}
+
+function measured({ value, version }: KvEntry): MeasuredEntry {
+  return { value: '', version, length: value.length };
 }
 
 /** Returns a string to use as a map key. */

@@ -18,7 +18,7 @@ import type {
 } from './messages.ts';
 import type { Refusal } from '../group/operation.ts';
 import { nameOf } from './participant.ts';
-import { outcomeOf, partsOf } from './parts.ts';
+import { extraMsFor, outcomeOf, partsOf } from './parts.ts';
 
 /**
  * How long an attempt waits for shards that are in transit or on an unresponsive group. It holds locks on the other
@@ -83,7 +83,7 @@ export class TransactionRecovery {
   /** Collects votes until all shards are prepared, one refuses, or time runs out. Then decides. */
   async #coordinate(id: TransactionId, { number, request }: Undecided): Promise<void> {
     const { host, machine } = this.#replica;
-    const parts = partsOf(request.reads, request.writes);
+    const parts = partsOf(request.reads, request.writes, request);
     const votes = new Map<Part, Vote>();
     const deadline = host.clock.now() + ATTEMPT_MS;
     for (;;) {
@@ -122,7 +122,7 @@ export class TransactionRecovery {
         client,
         (server, options) => server.prepare({ id, open, parts: asked }, options),
         async () => (await this.#submit({ kind: 'prepare', id, open, parts: asked })) as Votes | undefined,
-        VOTE_TIMEOUT_MS,
+        VOTE_TIMEOUT_MS + extraMsFor(asked),
       );
       for (const [i, vote] of (reply?.votes ?? []).entries()) {
         const part = asked[i];

@@ -2,6 +2,7 @@ import { shardOf } from '@lockstep/api';
 import type { KvEntry, ShardClerk } from '@lockstep/api';
 import { BATCH_KEYS, inBatches } from './batches.ts';
 import type { Clerks } from './clerks.ts';
+import { checkInTime } from './deadline.ts';
 import { KeyQueues } from './key-queues.ts';
 import { executeWithoutReading, fromStored } from './keyspace.ts';
 import { MAX_REPLY_BYTES } from './limits.ts';
@@ -20,20 +21,27 @@ const UNMEASURED_KEYS = 128;
 /** A command with more arguments runs alone. A batch doesn't measure its values. */
 const SHARING_ARGUMENTS = 16;
 
+/** What our clerk has beyond the lab's contract. `libs/shardkv/src/clerk/clerk.ts` explains it. */
+export interface MeasuringClerk extends ShardClerk {
+  measure?(keys: readonly string[], deletions: readonly string[]): Promise<readonly number[]>;
+}
+
 /** String commands on the sharded store. Its transactions make multi-key commands and batches atomic. */
 export class ShardStrings implements Store<StringCommand> {
   readonly commands = STRING_COMMANDS;
-  readonly #clerks: Clerks<ShardClerk>;
+  readonly #clerks: Clerks<MeasuringClerk>;
+  readonly #admit: Admit;
   readonly #oneKey: OneKey;
   readonly #severalKeys: SeveralKeys;
 
-  constructor(clerks: Clerks<ShardClerk>, admit: Admit = (_, send) => send()) {
+  constructor(clerks: Clerks<MeasuringClerk>, admit: Admit = (_, send) => send()) {
     const queues = new KeyQueues();
     const transactions: Transactions = {
       peek: (keys) => clerks.ask((clerk) => peek(clerk, keys)),
       transact: (reads, writes) => clerks.ask((clerk) => clerk.transact(reads, writes)),
     };
     this.#clerks = clerks;
+    this.#admit = admit;
     this.#oneKey = new OneKey(clerks, admit, queues);
     this.#severalKeys = new SeveralKeys(transactions, admit, queues);
   }
@@ -55,14 +63,47 @@ export class ShardStrings implements Store<StringCommand> {
     return this.#severalKeys.run(commands);
   }
 
-  #attempt(batch: readonly Sent[]): Promise<readonly Reply[] | undefined> {
+  async #attempt(batch: readonly Sent[]): Promise<readonly Reply[] | undefined> {
     const [key = '', ...others] = keysOf(batch);
     if (others.length === 0) return this.#oneKey.run(key, batch);
-    return batch.length > 1 ? this.#severalKeys.attempt(batch) : this.transact(batch);
+    if (batch.length > 1) return this.#severalKeys.attempt(batch);
+    const [sent] = batch;
+    return sent?.command.isSum === true && this.#canMeasure
+      ? [await this.#countKeys(sent)]
+      : this.transact(batch);
+  }
+
+  get #canMeasure(): boolean {
+    return this.#clerks.can((clerk) => 'measure' in clerk);
+  }
+
+  /** Runs a DEL or an EXISTS as one transaction. It needs no values, so no other client can make it retry. */
+  async #countKeys(sent: Sent): Promise<number> {
+    const keys = keysOf([sent]);
+    if (!sent.command.isWrite) {
+      const lengths = await this.#lengthsOf(keys);
+      const existing = new Set(keys.filter((_, n) => lengths[n] !== 0));
+      return sent.args.filter((key) => existing.has(key)).length;
+    }
+    const deletions = keys.map((key) => ({ key, value: '', isDeletion: true }));
+    const lengths = await this.#admit(deletions, async () => {
+      checkInTime([sent]);
+      return this.#lengthsOf(keys, keys);
+    });
+    return lengths.filter((length) => length > 0).length;
+  }
+
+  async #lengthsOf(keys: readonly string[], deletions: readonly string[] = []): Promise<readonly number[]> {
+    return (await this.#clerks.ask(async (clerk) => clerk.measure?.(keys, deletions))) ?? [];
   }
 
   /** Refuses keys whose values are too large for one transaction, before a server has to collect them all. */
   async #measure(names: readonly string[]): Promise<void> {
+    if (this.#canMeasure) {
+      // A value is never longer than its stored form.
+      const stored = (await this.#lengthsOf(names)).reduce((sum, length) => sum + length, 0);
+      if (stored <= MAX_REPLY_BYTES) return;
+    }
     let bytes = 0;
     for (const some of inParts(names)) {
       const { entries } = await this.#clerks.ask((clerk) => clerk.transact(some, []));
