@@ -10,6 +10,6 @@ export { undoUnfinishedReplacements, writeFolder, writeFolderAsync, type FolderO
 export { openForReading } from './open.ts';
 export { checkOutput, checkOutputFolder, RefusedOutput, type OutputRules } from './output.ts';
 export { closeToOthers } from './permissions.ts';
-export { isInside, isSameFile, isStream, placeOf } from './place.ts';
-export { PastLimit, readLimited, readStart, type SizeLimit } from './read.ts';
+export { isSameFile, isStream, placeOf } from './place.ts';
+export { hasMark, PastLimit, readLimited, readStart, type SizeLimit } from './read.ts';
 export { ignoreInGit, isTemporaryName, type WriteOptions } from './temporary.ts';

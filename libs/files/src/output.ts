@@ -20,7 +20,20 @@ export class RefusedOutput extends Error {
 
 /** Throws {@link RefusedOutput} unless a file may be written at `path`. Call this before any slow work. */
 export function checkOutput(path: string, rules: OutputRules): void {
-  const target = resolve(path);
+  for (const target of readingsOf(path)) checkFile(path, target, rules);
+}
+
+/** Like {@link checkOutput}, for a folder in which the command replaces or deletes files. */
+export function checkOutputFolder(path: string, rules: OutputRules): void {
+  for (const target of readingsOf(path)) checkFolder(path, target, rules);
+}
+
+/** `resolve` drops `link/..`, but the system follows the link first. A command may use either. */
+function readingsOf(path: string): string[] {
+  return path.includes('..') ? [path, resolve(path)] : [path];
+}
+
+function checkFile(path: string, target: string, rules: OutputRules): void {
   const stats = reach(target);
   if (stats === undefined) return;
   if (stats.isDirectory()) throw new RefusedOutput(`${path} is a folder. Name a file for the output.`);
@@ -35,9 +48,7 @@ export function checkOutput(path: string, rules: OutputRules): void {
   if (rules.force !== true) throw foreign(path);
 }
 
-/** Like {@link checkOutput}, for a folder in which the command replaces or deletes files. */
-export function checkOutputFolder(path: string, rules: OutputRules): void {
-  const target = resolve(path);
+function checkFolder(path: string, target: string, rules: OutputRules): void {
   const stats = reach(target);
   if (stats === undefined) return;
   if (!stats.isDirectory()) throw new RefusedOutput(`${path} is a file. Name a folder for the output.`);
@@ -51,7 +62,7 @@ export function checkOutputFolder(path: string, rules: OutputRules): void {
 }
 
 function inputsOf({ inputs = [] }: OutputRules): string[] {
-  return inputs.filter((input) => input !== undefined);
+  return inputs.filter((input) => input !== undefined).flatMap(readingsOf);
 }
 
 function isOurs(path: string, rules: OutputRules): boolean {

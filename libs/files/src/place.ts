@@ -1,7 +1,7 @@
 import { lstatSync, readlinkSync, realpathSync, statSync, type BigIntStats } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 
-const DESCRIPTOR = /^\/(?:dev\/(?:std(?:in|out|err)$|fd\/)|proc\/)/;
+const DESCRIPTOR = /^\/(?:dev\/std(?:in|out|err)|(?:dev|proc\/[\w-]+)\/fd\/\d+)$/;
 /** Linux gives up after as many links. */
 const MAX_LINKS = 40;
 
@@ -33,12 +33,12 @@ export function isInside(path: string, folder: string): boolean {
 /** Returns the absolute path without links, also for a file that doesn't exist yet. It stops at a descriptor. */
 export function placeOf(path: string): string {
   let place = resolve(path);
-  for (let links = 0; links < MAX_LINKS && !DESCRIPTOR.test(place); links++) {
+  for (let links = 0; links < MAX_LINKS; links++) {
     const folder = dirname(place);
     if (reach(folder)?.isDirectory() !== true)
       return folder === place ? place : join(placeOf(folder), basename(place));
     place = join(realpathSync.native(folder), basename(place));
-    if (!isLink(place)) break;
+    if (DESCRIPTOR.test(place) || !isLink(place)) break;
     place = resolve(dirname(place), readlinkSync(place));
   }
   return place;

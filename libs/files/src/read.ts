@@ -1,5 +1,6 @@
 import { fstatSync, readFileSync, readSync } from 'node:fs';
 import { openForReading } from './open.ts';
+import { reach } from './place.ts';
 
 /** The largest file of some kind that we read. */
 export interface SizeLimit {
@@ -40,4 +41,13 @@ export function readStart(path: string, bytes: number): Buffer {
   using file = openForReading(path);
   const buffer = Buffer.alloc(bytes);
   return buffer.subarray(0, readSync(file.fd, buffer));
+}
+
+/** True for a readable, regular file whose first 128 KiB match `mark`. Each byte counts as one character. */
+export function hasMark(path: string, mark: RegExp): boolean {
+  try {
+    return reach(path)?.isFile() === true && mark.test(readStart(path, 2 * PIECE_BYTES).toString('latin1'));
+  } catch {
+    return false;
+  }
 }

@@ -3,7 +3,7 @@
 // the current folder may be an untrusted submission.
 import { existsSync } from 'node:fs';
 import module from 'node:module';
-import { homedir, tmpdir } from 'node:os';
+import { constants, homedir, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -14,6 +14,8 @@ const INTERNAL_ERROR = 3;
 const UNWRITABLE = 2;
 /** The status that a shell reports for a program that SIGPIPE ended. */
 const BROKEN_PIPE = 141;
+/** A checkout builds its command line first, and may have no room for it. */
+const NO_ROOM = [constants.errno.ENOSPC, constants.errno.EDQUOT, constants.errno.EFBIG];
 
 /** An installed package comes with a prebuilt command line. A checkout, which has a lockfile, builds its own. */
 const PREBUILT = new URL('../../../dist/programs/cli/main.mjs', import.meta.url);
@@ -23,7 +25,7 @@ let hasReturned = false;
 
 /** Node exits with 0 when nothing is left to wait for, and with 1 after an uncaught error. Both look like results. */
 function checkExit(status) {
-  if (hasReturned || status > 128) return;
+  if (hasReturned || status === UNWRITABLE || status > 128) return;
   process.stderr.write(
     'lockstep: Internal error: the command ended before it had finished. Please report this.\n',
   );
@@ -81,7 +83,7 @@ async function folderForCompiled(first) {
 main()
   .catch((error) => {
     process.stderr.write(`lockstep: ${error instanceof Error ? error.message : String(error)}\n`);
-    process.exitCode = INTERNAL_ERROR;
+    process.exitCode = NO_ROOM.includes(-error?.errno) ? UNWRITABLE : INTERNAL_ERROR;
   })
   .finally(() => {
     hasReturned = true;

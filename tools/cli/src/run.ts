@@ -6,7 +6,7 @@ import { withGoFlags } from './commands/test/go-flags.ts';
 import { brokenLabs } from './labs/broken-labs.ts';
 import { languageIn, languageOf, type Language } from './language/language.ts';
 import { makeProgram } from './program.ts';
-import { FULL_DISK, isFullDisk } from './system/full-disk.ts';
+import { comesFromFullDisk, FULL_DISK } from './system/full-disk.ts';
 import { isStudentEdition, outdatedInstallation } from './system/installation.ts';
 import { EXIT, UsageError, UsageErrors } from './terminal/exit.ts';
 import { fitted } from './terminal/fitted.ts';
@@ -74,9 +74,9 @@ function unusablePath(error: unknown, args: readonly string[]): UsageError | und
 function statusFor(error: unknown, io: Io): number {
   // Commander has already printed its help or its error.
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
-  if (error instanceof Error && isFullDisk(error.message)) {
+  if (comesFromFullDisk(error)) {
     io.err(`lockstep: ${said(io, FULL_DISK)}`);
-    return error instanceof UsageError ? EXIT.usage : EXIT.fault;
+    return EXIT.usage;
   }
   if (error instanceof PastLimit || error instanceof RefusedOutput)
     return statusFor(new UsageError(error.message), io);

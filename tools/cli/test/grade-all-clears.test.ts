@@ -52,7 +52,7 @@ test('an export names the students that it has no result for, and refuses an unf
   );
   const options = { from: toy.in('out'), roster };
   expect(await exported('moodle', options)).toMatch(/don't have them: Bob\./);
-  await expect(exported('moodle', { ...options, to: roster })).rejects.toThrow("can't write to it");
+  await expect(exported('moodle', { ...options, to: roster })).rejects.toThrow('is an input');
   mkdirSync(toy.in('out/unfinished'));
   await expect(exported('moodle', options)).rejects.toThrow("hasn't finished");
 });

@@ -1,6 +1,7 @@
+import * as programs from '@lockstep/test-harness/programs';
 import { cpSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { exportCommand } from '../src/commands/results/export.ts';
 import { readRows } from '../src/commands/results/rows.ts';
 import { lockstep, makeFolder, quietIo, ROOT } from './run-cli.ts';
@@ -109,7 +110,7 @@ describe('--to', () => {
     const to = join(from, 'import.csv');
     await write('csv', from, to);
     writeFileSync(to, 'mine');
-    await expect(write('csv', from, to)).rejects.toThrow('replace it with --force');
+    await expect(write('csv', from, to)).rejects.toThrow('write over it with --force');
     await expect(write('canvas', from, to, true)).rejects.toThrow('pass it with --roster');
     expect(readFileSync(to, 'utf8')).toBe('mine');
     await write('csv', from, to, true);
@@ -123,6 +124,14 @@ describe('--to', () => {
     writeFileSync(copy, readFileSync(to));
     await write('csv', from, copy);
     expect(readFileSync(copy, 'utf8')).not.toContain('<testsuite');
+  });
+
+  test('repeats an export that another installation has written', async () => {
+    const from = folderWith();
+    const to = join(from, 'import.csv');
+    await write('csv', from, to);
+    vi.spyOn(programs, 'readNote').mockReturnValueOnce(undefined);
+    await expect(write('csv', from, to)).resolves.toBe(0);
   });
 
   test('never replaces a list that the settings name', async () => {
@@ -139,7 +148,7 @@ describe('--to', () => {
       'grading.yaml': 'version: lockstep-grading/1\noverrides: appeals.csv\n',
       'appeals.csv': '',
     });
-    await expect(write('csv', from, join(from, 'appeals.csv'), true)).rejects.toThrow("can't write to it");
+    await expect(write('csv', from, join(from, 'appeals.csv'), true)).rejects.toThrow('is an input');
   });
 });
 

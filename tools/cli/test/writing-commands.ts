@@ -110,7 +110,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     status: 1,
   },
   view: {
-    before: [WORK, { 'page.html': 'old' }],
+    before: [WORK, `view ${FAILING_TEST} --impl mine --seed 2 --out page.html`],
     command: `view ${FAILING_TEST} --impl mine --out page.html`,
     result: /^page\.html$/,
   },

@@ -4,16 +4,19 @@ import { SOURCE_PATH, type Files } from './files.ts';
 
 /** A fixed time, so that the same files always give the same archive. */
 const TIME = new Date(2020, 0, 1);
+/** A download may be the only copy of a student's work. Its other time keeps `lockstep submit` from replacing it. */
+const DOWNLOAD_TIME = new Date(2020, 0, 2);
 
 /** Packs text files. */
 export function zipOf(
   files: readonly (readonly [path: string, contents: string | Uint8Array])[],
+  mtime = TIME,
 ): Uint8Array {
   return zipSync(
     Object.fromEntries(
       files.map(([path, contents]) => [path, typeof contents === 'string' ? strToU8(contents) : contents]),
     ),
-    { mtime: TIME },
+    { mtime },
   );
 }
 
@@ -24,7 +27,10 @@ export function downloadOf(labs: readonly (readonly [id: string, files: Files])[
       ([path, text]) => [labs.length > 1 ? `work/${id}/${path}` : path, text] as const,
     ),
   );
-  return zipOf(placed.sort(([a], [b]) => (a < b ? -1 : 1)));
+  return zipOf(
+    placed.sort(([a], [b]) => (a < b ? -1 : 1)),
+    DOWNLOAD_TIME,
+  );
 }
 
 /** The grader skips these folders, and replaces these settings with its own. */

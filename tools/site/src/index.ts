@@ -3,7 +3,7 @@
  *
  * @packageDocumentation
  */
-export { assembleSite, ASSETS, GENERATOR } from './build/assemble.ts';
+export { assembleSite, ASSETS, GENERATOR, isAsset } from './build/assemble.ts';
 export { renderHandout } from './build/handout.ts';
 export { publishedCode } from './build/lower.ts';
 export { renderDocument } from './build/markdown.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { archiveOf, readWork, withLayers, type Picked } from '@lockstep/handouts/archive';
+import { ARCHIVE_START, archiveOf, readWork, withLayers, type Picked } from '@lockstep/handouts/archive';
 import { downloadOf, problemOfNewFile } from '@lockstep/handouts/download';
 import { withOwnTests, type Files } from '@lockstep/handouts/files';
 import { linkTo, parseLink, parseSharedRun, type SharedRun } from '../src/shared-run.ts';
@@ -73,7 +73,10 @@ describe('a download', () => {
   test('is the archive that the command line submits', () => {
     const labs = [KV, RAFT].map(({ id, entry }) => [id, { [entry]: id, 'a.ts': '' }] as const);
     const submitted = withLayers(labs.map(([id, files]) => [`work/${id}`, new Map(Object.entries(files))]));
-    expect(downloadOf(labs)).toEqual(archiveOf(submitted));
+    const [downloaded, packed] = [downloadOf(labs), archiveOf(submitted)];
+    expect(Object.entries(unzipSync(downloaded))).toEqual(Object.entries(unzipSync(packed)));
+    // Otherwise `lockstep submit` would replace the download, which has the same name.
+    expect(Buffer.from(downloaded).toString('latin1')).not.toMatch(ARCHIVE_START);
   });
 
   test('has a settings file that an earlier site accepted', () => {

@@ -1,5 +1,5 @@
 /** The page of one run. */
-export { PAGE_PROGRAM, renderRunPage } from './render.ts';
+export { isRunPage, PAGE_PROGRAM, renderRunPage } from './render.ts';
 export { serveRun } from './serve.ts';
 export type { RunServer, Serving } from './serve.ts';
 export { viewOf, viewOfFailure } from './view-of.ts';

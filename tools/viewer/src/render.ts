@@ -1,3 +1,4 @@
+import { hasMark } from '@lockstep/files';
 import { bundleOf, type Program } from '@lockstep/test-harness/runner';
 import { markup } from '@lockstep/test-harness/text';
 import { createHash } from 'node:crypto';
@@ -29,6 +30,11 @@ function pageScript(): Promise<string> {
       .replaceAll('</script', String.raw`<\/script`)
       .replaceAll('<!--', String.raw`<\!--`),
   ));
+}
+
+/** True for a file that {@link renderRunPage} has made. */
+export function isRunPage(path: string): boolean {
+  return hasMark(path, /^<!doctype html>[^]*<div id="page">.*\n<script type="text\/plain" id="data">/);
 }
 
 /** Renders a run as a single, self-contained HTML file. */

@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/files';
+import { hasMark, writeWhole } from '@lockstep/files';
 import { engine, otherLanguage, ReferenceShelf, type Loaded } from '@lockstep/runs';
 import type { Bundle, LabInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
@@ -18,6 +18,9 @@ const FOLDER = 'code';
 /** How many bundles to keep. We keep the ones that failed most recently. */
 const MAX_BUNDLES = 40;
 
+/** A failure's file may be in any folder, which may have a `code` of its own. */
+const BUNDLE_START = /^\{"name":".*?","hash":"\w+","js":"/;
+
 const bundleSchema = z.strictObject({ name: z.string(), hash: z.string(), js: z.string(), map: z.string() });
 
 /** Saves the code that failed, so that it can still be replayed after the student has changed it. */
@@ -33,6 +36,7 @@ export function keepCode(failures: string, { bundle, layers }: Pick<Loaded, 'bun
   const others = readdirSync(folder)
     .filter((name) => name.endsWith('.json') && !written.includes(name))
     .map((name) => join(folder, name))
+    .filter((path) => hasMark(path, BUNDLE_START))
     .map((path) => ({ path, time: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }))
     .sort((a, b) => b.time - a.time);
   for (const { path } of others.slice(MAX_BUNDLES - written.length)) rmSync(path, { force: true });

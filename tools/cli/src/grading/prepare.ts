@@ -50,6 +50,7 @@ export interface GradeOptions {
   readonly queue?: string;
   readonly queuePasswordFile?: string;
   readonly out: string;
+  readonly force?: true;
   readonly fresh?: true;
   readonly confirmChanges?: true;
   readonly storedOnly?: true;

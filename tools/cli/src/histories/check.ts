@@ -1,4 +1,3 @@
-import { messageOf, writeWhole } from '@lockstep/files';
 import {
   check,
   describeOperation,
@@ -15,6 +14,7 @@ import {
 import { visibleText } from '@lockstep/test-harness/text';
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { writeOutput } from '../system/write-output.ts';
 import { EXIT, UsageError } from '../terminal/exit.ts';
 import { said, type Io } from '../terminal/io.ts';
 import { demandEvidence, gapsIn } from './coverage.ts';
@@ -113,12 +113,7 @@ function draw(
   verdict: Verdict,
   explanation: Explanation | undefined,
 ): void {
-  const page = renderPicture(model, history, { title: basename(file), verdict, explanation });
-  try {
-    writeWhole(html, page);
-  } catch (error) {
-    throw new UsageError(`${html} cannot be written: ${messageOf(error)}.`);
-  }
+  writeOutput(html, renderPicture(model, history, { title: basename(file), verdict, explanation }));
 }
 
 interface Found extends Recorded {

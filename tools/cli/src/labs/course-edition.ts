@@ -2,6 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { list } from 'tar';
+import { TARBALL_NAME } from '../system/installation.ts';
 import { readText } from '../system/read-files.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { shortPath } from '../terminal/shell.ts';
@@ -12,6 +13,20 @@ export function tarballsOf(course: string): string[] {
   return existsSync(folder)
     ? readdirSync(folder).filter((name) => /^lockstep-students-.*\.tgz$/.test(name))
     : [];
+}
+
+/** Returns the tarballs that an update may delete. A teacher's renamed copy has its former name inside. */
+export async function ownTarballsOf(course: string): Promise<string[]> {
+  const manifest = join(course, 'package.json');
+  const own: string[] = [];
+  for (const name of tarballsOf(course)) {
+    const isInstalled = existsSync(manifest) && readText(manifest).includes(name);
+    const files = isInstalled
+      ? undefined
+      : await unpack(join(course, 'lockstep', name)).catch(() => undefined);
+    if (isInstalled || files?.get(TARBALL_NAME) === name) own.push(name);
+  }
+  return own;
 }
 
 /** Returns the files that students install, by path. A new course has none. */

@@ -6,7 +6,7 @@ export const EXIT = {
   ok: 0,
   /** A test failed, or a score differs from `--expect`. */
   failed: 1,
-  /** The command line or the submission is invalid. */
+  /** The command line or the submission is invalid, or an output can't be written. */
   usage: 2,
   /** An internal error, or a submission that couldn't be graded. */
   fault: 3,

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 
 /** Matches the placeholder of an option or argument that names a path. */
-const PATH = /file|folder|path|history|input|app|\.\w+/;
+export const PATH = /file|folder|path|history|input|app|\.\w+/;
 
 /**
  * Replaces a leading `~` with the home folder in a command's paths. cmd.exe never does that, and other shells don't in

@@ -151,3 +151,11 @@ export function envOption(): Option {
     return [...(earlier ?? []).filter((one) => !one.startsWith(start)), pair].sort();
   });
 }
+
+/** Returns the option `--force`, which each command with an output has. */
+export function forceOption(): Option {
+  return new Option(
+    '--force',
+    "write the output even over a file that this command didn't write, unless it's an input",
+  );
+}

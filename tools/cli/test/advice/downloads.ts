@@ -1,5 +1,6 @@
 /* The stops for the wrong submissions, and for a results folder that can't be written. */
-import { globSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { CANVAS_FILES, inFolder, onMoodle, withCanvasIds, worksheet } from './platforms.ts';
 import {
   bytes,
@@ -111,10 +112,11 @@ export const IN_DOWNLOADS: readonly Stop[] = [
 /** Trouble with the results folder. */
 export const IN_RESULTS: readonly Stop[] = [
   ['The results cannot be written to', [{ taken: '' }, flags('--out taken/results')], flags('--out free')],
+  ['is a folder', { 'results/lab3a/report.html/mine.txt': '' }, remove('results/lab3a/report.html')],
   [
     'The results cannot be written to',
-    { 'results/lab3a/report.html/mine.txt': '' },
-    remove('results/lab3a/report.html'),
+    duringGrading((lock) => mkdirSync(join(dirname(lock), 'report.html'), { recursive: true })),
+    [undisturbed, remove('results/lab3a/report.html')],
   ],
   ['Another grading took over', duringGrading(rmSync), undisturbed],
   [

@@ -66,9 +66,9 @@ function inDownload(says: string, format: string, wrong: string, right: string):
 export const IN_EXPORTS: readonly Stop[] = [
   ['There is no format excel', [GRADED, exportAs('excel')], exportAs('csv')],
   ['Choose an output file with --to', [GRADED, exportAs('pages')], flags('--to pages.zip')],
-  ["so it can't write to it", [CSV, flags('--to roster.csv')], flags('--to points.csv')],
+  ['is an input of this command', [CSV, flags('--to roster.csv')], flags('--to points.csv')],
   [
-    "isn't an earlier export",
+    "isn't an earlier output",
     [CSV, { 'mine.txt': 'notes' }, flags('--to mine.txt')],
     flags('--to mine.txt', /--force/),
   ],

@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/files';
+import { hasMark, writeWhole } from '@lockstep/files';
 import { safeFolderName } from '@lockstep/runs';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,6 +12,11 @@ const ENDING = '.code.json';
 /** Ties stored code to a result. Code that didn't build has no hash, so the reason stands in for it. */
 export function keyOf({ hash, reason = '' }: LabResult): string {
   return hash ?? reason.split('\n')[0] ?? '';
+}
+
+/** True for a file that {@link StoredCode} has written. */
+export function isStoredCode(path: string): boolean {
+  return hasMark(path, /^\{"hash":"[^"]*","files":\[/);
 }
 
 /** Keeps the graded code in a results folder, so that a regrade of one student can compare them with the class. */
@@ -40,8 +45,10 @@ export class StoredCode {
   /** Deletes the code of students who are no longer in the results. */
   keepOnly(names: readonly string[]): void {
     const kept = new Set(names.map(safeFolderName));
-    for (const file of existsSync(this.#folder) ? readdirSync(this.#folder) : [])
-      if (file.endsWith(ENDING) && !kept.has(file.split('.')[0] ?? '')) rmSync(join(this.#folder, file));
+    for (const file of existsSync(this.#folder) ? readdirSync(this.#folder) : []) {
+      const path = join(this.#folder, file);
+      if (!kept.has(file.split('.')[0] ?? '') && isStoredCode(path)) rmSync(path);
+    }
   }
 
   #fileOf(name: string, lab: string): string {

@@ -56,6 +56,12 @@ export async function assembleSite(
   return files.set('index.html', page);
 }
 
+/** True for an asset of any build: its name has the hash of its contents. */
+export function isAsset(path: string): boolean {
+  const [, hash] = /-([0-9a-f]{12})\.js(?:on)?$/.exec(path) ?? [];
+  return hash !== undefined && hashOf(readFileSync(path, 'utf8')).startsWith(hash);
+}
+
 /** A teacher who publishes the site also passes on our own code, so our license comes first. */
 function noticesFor(bundles: readonly string[]): Notice[] {
   const own = { library: 'Lockstep', text: readFileSync(join(REPO_ROOT, 'LICENSE'), 'utf8') };

@@ -1,10 +1,10 @@
 import { IS_CHECKOUT, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { toJson } from '@lockstep/runs';
-import { copyWhole, writeWhole } from '@lockstep/files';
-import { zipSync, type Zippable } from 'fflate/browser';
+import { checkOutput, copyWhole, writeWhole } from '@lockstep/files';
+import { unzipSync, zipSync, type Zippable } from 'fflate/browser';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { create } from 'tar';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
@@ -13,7 +13,7 @@ import { makePrograms, manifestOf, packageFiles } from '../../system/package-fil
 import { writeOutput } from '../../system/write-output.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { said, type Io } from '../../terminal/io.ts';
-import { settingsFiles } from './settings-files.ts';
+import { privateFiles, settingsFiles } from './settings-files.ts';
 
 /** The options of `lockstep autograder`. */
 export interface AutograderOptions {
@@ -22,6 +22,7 @@ export interface AutograderOptions {
   readonly go?: string;
   readonly minutes: number;
   readonly to: string;
+  readonly force?: true;
 }
 
 /** A zip records a file's mode only if it says that it's from Unix. */
@@ -29,11 +30,13 @@ const EXECUTABLE = { os: 3, attrs: 0o100755 * 2 ** 16 };
 
 /** Writes the zip for Gradescope's "Configure Autograder". */
 export async function buildAutograder(io: Io, options: AutograderOptions): Promise<number> {
-  const { config, assignment = '', go = '', minutes, to } = options;
+  const { config, assignment = '', go = '', minutes, to, force } = options;
   if (go !== '' && !/^go\d+\.\d+\.\d+$/.test(go))
     throw new UsageError('--go takes a release such as go1.26.3.');
   if (minutes < 2) throw new UsageError('The autograder needs at least 2 minutes.');
   const settings = await withUsageErrors(() => settingsFiles(config, options.assignment));
+  const packed = [...settings.keys()].map((path) => join(dirname(config), path));
+  checkOutput(to, { inputs: [config, ...packed, ...privateFiles(config)], isOurs: isAutograder, force });
   if (IS_CHECKOUT) makePrograms(io);
   // Git may have checked the scripts out with Windows's line ends.
   const script = (name: string): Buffer =>
@@ -54,6 +57,12 @@ export async function buildAutograder(io: Io, options: AutograderOptions): Promi
   writeOutput(to, zipSync({ ...Object.fromEntries(settings), ...own }), { isPrivate: true });
   io.out(said(io, `Upload ${to} under "Configure Autograder". It contains the secret, so keep it private.`));
   return EXIT.ok;
+}
+
+function isAutograder(zip: string): boolean {
+  const names = ['run_autograder', 'go-release', 'minutes'];
+  const found = unzipSync(readFileSync(zip), { filter: ({ name }) => names.includes(name) });
+  return names.every((name) => name in found);
 }
 
 /** Packs the files that the package lists, so nothing else in its folder, or around it, gets in. */

@@ -11,7 +11,7 @@ import {
 import { existsSync, readFileSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { checkAssignments, chooseAssignment } from '../../grading/assignments.ts';
-import { termSecretFile } from '../../grading/class-secret.ts';
+import { SECRETS, termSecretFile } from '../../grading/class-secret.ts';
 import { courseCommand, findPublished, lockFileOf } from '../../grading/lock-file.ts';
 import { usableLabs } from '../../labs/choose.ts';
 
@@ -44,6 +44,14 @@ export async function settingsFiles(
   files.set('grading.yaml', Buffer.from(portableSettings(file, secret === undefined ? undefined : SECRET)));
   if (existsSync(lock)) files.set('grading.lock.json', readFileSync(lock));
   return files;
+}
+
+/** Returns the files that the zip gets under other names. */
+export function privateFiles(file: string): string[] {
+  const { config, folder } = readGradingConfig(file);
+  const { secret } = config;
+  const named = typeof secret === 'object' && 'file' in secret ? secret.file : SECRETS;
+  return [lockFileOf(file), resolve(folder, named)];
 }
 
 function namedFiles({

@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
 import type { Io } from '../../terminal/io.ts';
-import { parseCount } from '../../terminal/options.ts';
+import { forceOption, parseCount } from '../../terminal/options.ts';
 import type { CompareOptions } from './compare.ts';
 
 /** Adds `lockstep compare`. */
@@ -14,6 +14,7 @@ export function addCompare(program: Command, io: Io, settle: (status: number) =>
     .argument('[lab...]', 'the labs whose reference solutions to compare (default: all replicated logs)')
     .option('--seeds <n>', 'run each lab on the same n seeds, and report medians', parseCount, 5)
     .option('--pages <folder>', 'also write HTML pages that show the results and a sample run of each lab')
+    .addOption(forceOption())
     .addOption(
       new Option(
         '--partial-networks',

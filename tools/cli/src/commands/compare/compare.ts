@@ -1,9 +1,9 @@
-import { writeWhole } from '@lockstep/files';
+import { checkOutput, checkOutputFolder, hasMark, writeWhole } from '@lockstep/files';
 import { renderComparisonPage } from '@lockstep/grader';
 import { engine, failureContext, jobBase, ReferenceShelf, runMany, type Loaded } from '@lockstep/runs';
 import { hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/trace';
-import { renderRunPage } from '@lockstep/viewer';
+import { isRunPage, renderRunPage } from '@lockstep/viewer';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { z } from 'zod';
@@ -25,6 +25,7 @@ import { COMPARISON_VERSION, figuresOf, type comparisonSchema, type Figure } fro
 export interface CompareOptions {
   readonly seeds: number;
   readonly pages?: string;
+  readonly force?: true;
   readonly partialNetworks?: true;
   readonly json?: true;
 }
@@ -74,6 +75,7 @@ export async function compare(io: Io, ids: readonly string[], options: CompareOp
   const stores = await loadStores(labs, chosen);
   const arena = stores === undefined ? LOGS : STORES;
   const contenders = stores ?? (await loadLogs(labs, chosen));
+  checkPages(contenders, options);
   return interruptible(async (signal) => {
     const columns: Row[][] = [];
     for (const { loaded } of contenders) {
@@ -193,6 +195,15 @@ function show(io: Io, titles: readonly string[], figures: readonly Figure[], leg
   ]);
   io.out(renderTable(io, columns, rows));
   for (const line of wrap(said(io, legend), Math.min(io.columns, 110))) io.out(line);
+}
+
+function checkPages(contenders: readonly Contender[], { pages, force }: CompareOptions): void {
+  if (pages === undefined) return;
+  checkOutputFolder(pages, { isOurs: () => true });
+  const isComparison = (path: string): boolean =>
+    hasMark(path, / compared<\/title>[^]*<table class="figures">/);
+  checkOutput(join(pages, 'index.html'), { isOurs: isComparison, force });
+  for (const { lab } of contenders) checkOutput(join(pages, `${lab.id}.html`), { isOurs: isRunPage, force });
 }
 
 async function writePages(

@@ -1,4 +1,4 @@
-import { isTemporaryName } from '@lockstep/files';
+import { checkOutputFolder, isTemporaryName } from '@lockstep/files';
 import { readGradingConfig, type ReadConfig } from '@lockstep/grader';
 import type { Catalogue } from '@lockstep/grader/terms';
 import { engine, ownLayersOf, toJson } from '@lockstep/runs';
@@ -87,6 +87,7 @@ export function makeCourse(io: Io, folder: string, options: CourseOptions): Prom
 }
 
 async function writeCourse(io: Io, target: string, options: CourseOptions): Promise<number> {
+  checkOutputFolder(shortPath(target), { isOurs: () => true });
   const read = readConfig(target, options);
   const all = withStandIns(await engine.discoverLabs(), read);
   const finished = finishWrites(target);

@@ -10,7 +10,7 @@ import {
   type Publication,
   type RecordedCourseTerms,
 } from '../../grading/course-terms.ts';
-import { readEdition, tarballsOf } from '../../labs/course-edition.ts';
+import { ownTarballsOf, readEdition } from '../../labs/course-edition.ts';
 import { ORIGINALS } from '../../system/installation.ts';
 import { referencePath } from './edition.ts';
 import type { Texts } from './merge.ts';
@@ -50,7 +50,7 @@ export async function readPrevious(target: string, all: readonly LabInfo[]): Pro
   const labs = shipped.filter((lab) => present.includes(lab) || layers.includes(lab.id));
   const removed = shipped.filter((lab) => !labs.includes(lab));
   return {
-    tarballs: tarballsOf(target),
+    tarballs: await ownTarballsOf(target),
     labs,
     removed,
     references: all.filter((lab) => files.has(referencePath(lab))),

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { GradeOptions } from '../../grading/prepare.ts';
 import type { Io } from '../../terminal/io.ts';
-import { collect, GRADER_SEEDS, parseCount } from '../../terminal/options.ts';
+import { collect, forceOption, GRADER_SEEDS, parseCount } from '../../terminal/options.ts';
 import { queueOption, queuePasswordOption } from '../../terminal/queue-options.ts';
 
 interface GradeFlags extends GradeOptions {
@@ -71,6 +71,7 @@ export function addGrade(program: Command, io: Io, settle: (status: number) => v
       '--sources <folder>',
       'also copy all sources, and our solutions, to this folder, for JPlag or Dolos',
     )
+    .addOption(forceOption())
     .option('--fresh', 'run everything again, even if the --out folder has stored runs');
   addResultOptions(addExamplesOption(command)).action(async (given: string[], flags: GradeFlags) => {
     const { paths, options } = orExamples(given, flags);

@@ -1,4 +1,6 @@
 import {
+  checkResultsFolder,
+  checkSourcesFolder,
   compareWithExpected,
   copySources,
   expectedSchema,
@@ -63,11 +65,17 @@ export async function grade(
   const expected = options.expect === undefined ? undefined : readExpected(options.expect);
   // Read this first, because this grading may overwrite the same file.
   const compared = options.compare === undefined ? undefined : earlierResults(options.compare);
+  const rules = {
+    inputs: [...paths, options.config, options.expect, ...(options.suite ?? [])],
+    force: options.force,
+  };
+  checkResultsFolder(options.out, rules);
   const folder = new ResultsFolder(options.out, speechOf(io).speech);
   const prepared = await withUsageErrors(() => prepareGrading(paths, labs, folder, options));
   const { list, grading } = prepared;
   if (options.sources !== undefined) {
     const graded = grading.plans.map(({ lab }) => lab);
+    checkSourcesFolder(options.sources, graded, rules);
     const written = await copySources(engine, list.submissions, graded, resolve(options.sources), prepared);
     io.err(said(io, `The sources of ${count(written, 'submission')} are in ${options.sources}.`));
   }
@@ -232,9 +240,9 @@ function settle(
   if (ungraded.length > 0) {
     const what = "some students weren't graded, through no fault of their own; see the held grades.";
     io.err(`lockstep: ${said(io, what)}`);
-    if (ungraded.some(({ labs }) => labs.some(({ reason }) => isFullDisk(reason))))
-      io.err(said(io, FULL_DISK));
-    return EXIT.fault;
+    if (!ungraded.some(({ labs }) => labs.some(({ reason }) => isFullDisk(reason)))) return EXIT.fault;
+    io.err(said(io, FULL_DISK));
+    return EXIT.usage;
   }
   return differences.length > 0 ? EXIT.failed : EXIT.ok;
 }

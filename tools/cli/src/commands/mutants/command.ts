@@ -1,6 +1,13 @@
 import { Option, type Command } from 'commander';
 import { said, type Io } from '../../terminal/io.ts';
-import { collect, GRADER_SEEDS, parseCount, join, joinPatterns } from '../../terminal/options.ts';
+import {
+  collect,
+  forceOption,
+  GRADER_SEEDS,
+  join,
+  joinPatterns,
+  parseCount,
+} from '../../terminal/options.ts';
 import type { MutantsOptions } from './mutants.ts';
 
 /** Adds `lockstep mutants`. */
@@ -49,6 +56,7 @@ export function addMutants(program: Command, io: Io, settle: (status: number) =>
       parseCount,
     )
     .option('--json <file>', 'write the outcomes as JSON (lockstep-mutants/1, see docs/results-schema.md)')
+    .addOption(forceOption())
     .addHelpText('after', `\n${progress}\n\n${closing}`)
     .action(async (lab: string, options: MutantsOptions) => {
       const { mutants } = await import('./mutants.ts');

@@ -1,4 +1,4 @@
-import { readLimited } from '@lockstep/files';
+import { checkOutput, hasMark, readLimited } from '@lockstep/files';
 import {
   account,
   explains,
@@ -107,6 +107,7 @@ export interface MutantsOptions {
   readonly general?: true;
   readonly jobs?: number;
   readonly json?: string;
+  readonly force?: true;
 }
 
 /** Runs the suite on mutants of a solution or the reference, and prints the survivors. */
@@ -114,8 +115,9 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   const labs = await usableLabs();
   const [{ lab, options: code }] = await chooseCode(labs, labId, options, { code: 'ours' });
   const { impl } = code;
-  const sources = impl === undefined ? readReference(lab) : await readSolution(impl, lab);
   const list = options.explained ?? join(impl ?? lab.folder, 'mutants.json');
+  checkReportFile(options, [impl, list]);
+  const sources = impl === undefined ? readReference(lab) : await readSolution(impl, lab);
   const groups = options.explained === undefined && !existsSync(list) ? [] : readList(list);
   const survivors = options.again === undefined ? undefined : readSurvivors(options.again);
   checkNames(sources, options);
@@ -295,6 +297,14 @@ function writeJson(
     }),
   };
   writeOutput(file, toJson(report));
+}
+
+function checkReportFile(
+  { json, again, force }: MutantsOptions,
+  inputs: readonly (string | undefined)[],
+): void {
+  const isOurs = (path: string): boolean => hasMark(path, /^\{\s*"version":\s*"lockstep-mutants\//);
+  if (json !== undefined) checkOutput(json, { inputs: [...inputs, again], isOurs, force });
 }
 
 function show(io: Io, outcomes: readonly Outcome[], result: Account, list: string): void {

@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/files';
+import { hasMark, isSameFile, writeWhole } from '@lockstep/files';
 import { engine, failureContext, toJson, type Loaded } from '@lockstep/runs';
 import { shrinkFailure } from '@lockstep/runs/failures/shrink-failure';
 import {
@@ -9,6 +9,7 @@ import {
   type Shrunk,
 } from '@lockstep/test-harness/shrink';
 import { makeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isShrinkable, showFailure } from '../../failures/failure-view.ts';
 import { contextOf, runAgain } from '../../failures/run-again.ts';
@@ -64,11 +65,21 @@ export async function shrinkAndShow(
     io.out(said(io, `The run no longer violates "${what}", so there is nothing to shrink.`));
     return EXIT.ok;
   }
-  const target = file.replace(/(\.shrunk)?(\.json)?$/, '.shrunk.json');
+  const target = shrunkFileFor(file);
   await writeAndShow(io, failure, loaded, shrunk, target, isInterrupted || limit.aborted);
   if (!isInterrupted) return EXIT.failed;
   io.err(`lockstep: interrupted; the smallest run so far is in ${target}. Shrink that file to continue.`);
   return EXIT.interrupted;
+}
+
+/** Returns a path beside the failure's file that is free, or has an earlier shrunk failure. */
+function shrunkFileFor(file: string): string {
+  const isOurs = (path: string): boolean => hasMark(path, /^\{\s*"version":\s*"lockstep-failure\//);
+  const stem = file.replace(/(\.shrunk)?(\.json)?$/, '');
+  let target = `${stem}.shrunk.json`;
+  for (let number = 2; existsSync(target) && (!isOurs(target) || isSameFile(target, file)); number++)
+    target = `${stem}.${number}.shrunk.json`;
+  return target;
 }
 
 /**

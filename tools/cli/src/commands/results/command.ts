@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import type { Io } from '../../terminal/io.ts';
-import { collect, parseCount } from '../../terminal/options.ts';
+import { collect, forceOption, parseCount } from '../../terminal/options.ts';
 import type { AnswerOptions } from './answer.ts';
 import type { ExportOptions } from './export.ts';
 import type { OralOptions } from './oral.ts';
@@ -25,7 +25,7 @@ export function addResults(program: Command, io: Io, settle: (status: number) =>
     )
     .option('--from <folder>', 'the --out folder of `lockstep grade`', '.lockstep/grade')
     .option('--to <file>', 'the file to write (default: the terminal)')
-    .option('--force', "replace the file of --to even if it isn't an earlier export")
+    .addOption(forceOption())
     .option('--student <id>', 'export only this student (name, id or email); repeatable', collect)
     .option('--roster <file>', 'the gradebook you downloaded from the platform')
     .option('--column <name>', 'the gradebook column to fill in')

@@ -2,13 +2,13 @@
  * One file name often serves all assignments, so no results folder knows whether the file is an export. The cache has a
  * digest of each export that we wrote. We take any other file for the teacher's own.
  */
+import { checkOutput, isStream } from '@lockstep/files';
 import { BadGrading, namedLists, readGradingConfig, ResultsFolder } from '@lockstep/grader';
 import { keepNote, readNote } from '@lockstep/test-harness/programs';
 import { createHash } from 'node:crypto';
-import { existsSync, lstatSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
+import { existsSync, lstatSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { writeOutput } from '../../system/write-output.ts';
-import { UsageError } from '../../terminal/exit.ts';
 
 interface Inputs {
   readonly from: string;
@@ -19,24 +19,21 @@ interface Inputs {
 /** The file of `--to`. */
 export class ExportFile {
   readonly path: string;
+  readonly #force: boolean | undefined;
 
-  /** Throws a usage error if an export mustn't replace the file. */
-  constructor(path: string, { from, roster, force = false }: Inputs) {
+  /** Throws if the file is an input. An export leaves out most of a gradebook's columns and some of its rows. */
+  constructor(path: string, { from, roster, force }: Inputs) {
     this.path = path;
+    this.#force = force;
     if (!existsSync(path)) return;
-    const isSame = (file: string): boolean => existsSync(file) && realpathSync(file) === realpathSync(path);
-    const stats = statSync(path);
-    if (!stats.isFile()) return;
-    // An export leaves out most of a gradebook's columns and some of its rows.
     const stored = ['results.json', 'times.json', 'exports.json'].map((name) => join(from, name));
-    if ([roster ?? [], stored, listsOf(from)].flat().some(isSame))
-      throw new UsageError(
-        `The export reads ${path}, so it can't write to it. Choose another file with --to.`,
-      );
-    if (!force && stats.size > 0 && !this.#isOurs())
-      throw new UsageError(
-        `${path} exists, and isn't an earlier export. Choose another file with --to, or replace it with --force.`,
-      );
+    checkOutput(path, { inputs: [roster, ...stored, ...listsOf(from)], isOurs: () => true });
+  }
+
+  /** Throws if the file is the teacher's own. Another installation has another cache, but makes the same export. */
+  checkFor(content: string | Uint8Array): void {
+    const isOurs = (): boolean => this.#isOurs() || readFileSync(this.path).equals(Buffer.from(content));
+    checkOutput(this.path, { isOurs, force: this.#force });
   }
 
   write(content: string | Uint8Array): void {
@@ -58,7 +55,7 @@ export class ExportFile {
   }
 
   #isOurs(): boolean {
-    if (!existsSync(this.path) || !statSync(this.path).isFile()) return false;
+    if (isStream(this.path)) return false;
     try {
       return readNote(noteOn(readFileSync(this.path)), Boolean) === true;
     } catch {

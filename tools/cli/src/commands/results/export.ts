@@ -77,6 +77,7 @@ async function write(
     );
   }
   const { content, notes, changes, history } = await make(format, { ...options, ...speechOf(io) });
+  target?.checkFor(content);
   if (changes !== undefined) showChanges(io, changes);
   for (const note of notes) io.err(visibleText(said(io, note)));
   if (target !== undefined) target.write(content);

@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
 import type { Io } from '../../terminal/io.ts';
-import { parsePort } from '../../terminal/options.ts';
+import { forceOption, parsePort } from '../../terminal/options.ts';
 import type { SiteOptions } from './site.ts';
 
 /** The port is fixed, because browsers store saved work separately for each address. */
@@ -12,6 +12,7 @@ export function addSite(program: Command, io: Io, settle: (status: number) => vo
     .command('site')
     .description('Open the course in a browser: handouts, editor, tests and timelines in one tab.')
     .option('--out <folder>', 'write the site as static files to this folder, instead of serving it')
+    .addOption(forceOption())
     .option('--labs <ids>', 'include only these labs, separated by commas (default: all)')
     .option(
       '--with-solutions',

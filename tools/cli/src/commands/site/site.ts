@@ -1,6 +1,6 @@
-import { isTemporaryName, writeWhole } from '@lockstep/files';
+import { checkOutput, checkOutputFolder, isTemporaryName, writeWhole } from '@lockstep/files';
 import { engine } from '@lockstep/runs';
-import { ASSETS, GENERATOR, serveSite } from '@lockstep/site';
+import { ASSETS, GENERATOR, isAsset, serveSite } from '@lockstep/site';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -24,18 +24,22 @@ const UNFINISHED = '.unfinished-site';
 /** The options of `lockstep site`. */
 export interface SiteOptions {
   readonly out?: string;
+  readonly force?: true;
   readonly labs?: string;
   readonly withSolutions?: true;
   readonly port: number;
 }
 
 /** Builds the site, and writes it to a folder or serves it. */
-export async function site(io: Io, { out, labs = '', withSolutions, port }: SiteOptions): Promise<number> {
+export async function site(
+  io: Io,
+  { out, force, labs = '', withSolutions, port }: SiteOptions,
+): Promise<number> {
   // A students' edition has only the solutions that the teacher has released.
   const isCourse = isStudentEdition();
   const hasSolutions = out === undefined || isCourse || withSolutions === true;
   if (out !== undefined && !hasSolutions) refuseInTerm(out);
-  if (out !== undefined) checkFolder(resolve(out));
+  if (out !== undefined) checkFolder(out, force);
   io.err(`lockstep: ${said(io, 'building the site')}`);
   await nameEditedStarters(io, wordsOf(labs));
   const files = await buildSite(wordsOf(labs), hasSolutions);
@@ -76,16 +80,14 @@ async function nameEditedStarters(io: Io, ids: readonly string[]): Promise<void>
   }
 }
 
-/** Refuses to overwrite somebody else's files. */
-function checkFolder(folder: string): void {
+/** The folder may have other files, such as a CNAME or a repository, which we leave alone. */
+function checkFolder(folder: string, force: boolean | undefined): void {
+  checkOutputFolder(folder, { isOurs: () => true });
   const page = join(folder, 'index.html');
-  const isOurs = existsSync(page)
-    ? readFileSync(page, 'utf8').includes(GENERATOR)
-    : existsSync(join(folder, UNFINISHED));
-  if (!isOurs && (existsSync(page) || existsSync(join(folder, ASSETS))))
-    throw new UsageError(
-      `${shortPath(folder)} holds another site. Choose a folder without index.html and ${ASSETS}.`,
-    );
+  const isOurs = (): boolean =>
+    existsSync(page) ? readFileSync(page, 'utf8').includes(GENERATOR) : existsSync(join(folder, UNFINISHED));
+  for (const file of [page, join(folder, 'service-worker.js')]) checkOutput(file, { isOurs, force });
+  checkOutputFolder(join(folder, ASSETS), { isOurs, force });
 }
 
 function write(folder: string, files: ReadonlyMap<string, string>): void {
@@ -94,7 +96,7 @@ function write(folder: string, files: ReadonlyMap<string, string>): void {
     for (const [path, text] of files) writeWhole(join(folder, path), text);
     // Delete the files of older builds. They may contain a reference that must no longer be published.
     for (const name of readdirSync(join(folder, ASSETS)))
-      if (isTemporaryName(name) || (!files.has(`${ASSETS}/${name}`) && /-[0-9a-f]{12}\.js(on)?$/.test(name)))
+      if (isTemporaryName(name) || (!files.has(`${ASSETS}/${name}`) && isAsset(join(folder, ASSETS, name))))
         rmSync(join(folder, ASSETS, name));
     rmSync(join(folder, UNFINISHED), { force: true });
   } catch (error) {

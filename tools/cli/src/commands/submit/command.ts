@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Io } from '../../terminal/io.ts';
-import { collect } from '../../terminal/options.ts';
+import { collect, forceOption } from '../../terminal/options.ts';
 import type { SubmitOptions } from './submit.ts';
 
 /** Adds `lockstep submit`. */
@@ -16,6 +16,7 @@ export function addSubmit(program: Command, io: Io, settle: (status: number) => 
       collect,
     )
     .option('--out <file>', 'the archive to write (default: <lab>-submission.zip)')
+    .addOption(forceOption())
     .action(async (lab: string | undefined, folder: string | undefined, options: SubmitOptions) => {
       const { submit } = await import('./submit.ts');
       settle(await submit(io, lab, folder, options));

@@ -1,6 +1,7 @@
+import { checkOutput, hasMark } from '@lockstep/files';
 import { otherVersions } from '@lockstep/grader/read/download/other-versions';
 import { engine, locateEntry, otherLanguage, testsOf, workFolder } from '@lockstep/runs';
-import { archiveOf, submittedFiles, withLayers } from '@lockstep/handouts/archive';
+import { ARCHIVE_START, archiveOf, submittedFiles, withLayers } from '@lockstep/handouts/archive';
 import type { Sources } from '@lockstep/test-harness/load';
 import { LANGUAGE_FILES, readSubmission, type Bundle, type LabInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
@@ -30,6 +31,7 @@ const GO_FILES = `*${LANGUAGE_FILES.extension}, ${LANGUAGE_FILES.manifest}`;
 /** The options of `lockstep submit`. */
 export interface SubmitOptions {
   readonly out?: string;
+  readonly force?: true;
   /** Lower layers to hand in too, as `raft=FOLDER`. */
   readonly with?: readonly string[];
 }
@@ -64,6 +66,9 @@ export async function submit(
   const [{ lab, options: own }] = await chooseCode(labs, labId, named, { code: 'own' });
   const path = resolve(own.impl ?? '.');
   const target = resolve(options.out ?? `${commandName(lab)}-submission.zip`);
+  const below = (options.with ?? []).map((choice) => choice.slice(choice.indexOf('=') + 1));
+  const isOurs = (file: string): boolean => hasMark(file, ARCHIVE_START);
+  checkOutput(shortPath(target), { inputs: [path, ...below], isOurs, force: options.force });
   try {
     const packed =
       (await packGo(lab, path)) ??

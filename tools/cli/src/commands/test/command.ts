@@ -5,6 +5,7 @@ import { said, type Io } from '../../terminal/io.ts';
 import {
   collect,
   envOption,
+  forceOption,
   join,
   joinPatterns,
   parseCount,
@@ -134,6 +135,7 @@ function withRunOptions(command: Command): Command {
     .optionsGroup('Output:')
     .option('--json <file>', 'write the results as JSON (lockstep-test/1, see docs/results-schema.md)')
     .option('--junit <file>', 'write the results as JUnit XML')
+    .addOption(forceOption())
     .option('--reached', 'also list the lines of the implementation that no run executed')
     .option(
       '--logs',
@@ -185,6 +187,7 @@ async function run(io: Io, given: readonly string[], asked: TestRequest): Promis
     const names = isResumed ? [(await import('./latest-work.ts')).labToResume(labs)] : given;
     const code = options.watch ? 'own' : 'around';
     const chosen = await chooseCode(labs, names, options, { code, tests: choiceOf(options) });
+    await checkReports(chosen[0].options);
     const [[{ isFound = false }], ids] = [chosen, chosen.map(({ lab }) => lab.id)];
     if (isResumed) io.err(said(io, `Continuing with the lab ${chosen[0].lab.id}.`));
     if (isFound) io.err(said(io, `Found work on these labs: ${ids.join(', ')}`));
@@ -199,6 +202,12 @@ async function run(io: Io, given: readonly string[], asked: TestRequest): Promis
   } finally {
     for (const keeper of (await early) ?? []) await keeper.close();
   }
+}
+
+async function checkReports(options: TestRequest): Promise<void> {
+  const { checkReportFiles } = await import('../../testing/report/report-files.ts');
+  const layers = (options.with ?? []).map((choice) => choice.slice(choice.indexOf('=') + 1));
+  checkReportFiles(options, [options.impl, options.patch, ...(options.suite ?? []), ...layers]);
 }
 
 /** Loads only the lab under test, to save time. With --with or --patch, any lab may be needed. */

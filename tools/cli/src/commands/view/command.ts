@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { said, type Io } from '../../terminal/io.ts';
-import { referenceOption, trustOption, whatIfOption } from '../../terminal/options.ts';
+import { forceOption, referenceOption, trustOption, whatIfOption } from '../../terminal/options.ts';
 import type { ViewOptions } from './view.ts';
 
 /** Adds `lockstep view`. */
@@ -27,6 +27,7 @@ export function addView(program: Command, io: Io, settle: (status: number) => vo
     .addOption(whatIfOption())
     .addOption(trustOption())
     .option('--out <page.html>', 'write the page to this file instead of opening it')
+    .addOption(forceOption())
     .option('--serve', 'serve the page, so that you can experiment with "what if" changes')
     .option('--recorded', 'run the version of the code that failed, instead of the current code')
     .option('--rerun', 'show the new run, even if another version of Lockstep has stored a different one')

@@ -1,8 +1,8 @@
-import { writeWhole } from '@lockstep/files';
+import { checkOutput, writeWhole } from '@lockstep/files';
 import { runId } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { makeFailure, type Failure } from '@lockstep/test-harness/trace';
-import { renderRunPage, serveRun, viewOfFailure, type RunView } from '@lockstep/viewer';
+import { isRunPage, renderRunPage, serveRun, viewOfFailure, type RunView } from '@lockstep/viewer';
 import type { Overrides } from '@lockstep/viewer/what-if';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -39,15 +39,17 @@ import { shortPath } from '../../terminal/shell.ts';
 export interface ViewOptions extends RunChoice {
   /** Writes the page to this path instead of opening it. */
   readonly out?: string;
+  readonly force?: true;
   readonly serve?: true;
 }
 
 /** Writes the page of a run, and opens it. */
 export async function view(io: Io, typed: string, options: ViewOptions): Promise<number> {
-  const { out, serve: isServed = false, ...choice } = options;
+  const { out, force, serve: isServed = false, ...choice } = options;
   const what = findFailure(typed);
   if (isServed && out !== undefined)
     throw new UsageError('--out writes the page to a file and --serve serves it. Use only one of them.');
+  if (out !== undefined) checkOutput(out, { inputs: [what, choice.impl], isOurs: isRunPage, force });
   const output = { out, isServed };
   const wanted = await runOfArguments(io, what, choice);
   if (wanted === undefined) return viewFile(io, what, choice, output);
@@ -131,6 +133,7 @@ async function write(io: Io, file: string, shown: RunView, out: string | undefin
 function writeBeside(file: string, page: string): string {
   const path = resolve(file.replace(/(\.json)?$/, '.html'));
   try {
+    checkOutput(path, { isOurs: isRunPage });
     writeWhole(path, page);
     return path;
   } catch {

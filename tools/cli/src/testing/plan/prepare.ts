@@ -1,7 +1,6 @@
 import { homeSeed, jobBase, type Loaded, type RunRequest } from '@lockstep/runs';
 import type { ChildKeeper, CoursePackage, LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
-import { lstatSync, rmSync } from 'node:fs';
 import { loadImplementation, type ImplementationOptions } from '../../code/load.ts';
 import { loadOwnTests } from '../../code/own-tests.ts';
 import { unlessAround } from '../../code/own-work.ts';
@@ -14,11 +13,12 @@ import { UsageError } from '../../terminal/exit.ts';
 import type { Io } from '../../terminal/io.ts';
 import { longerThan } from '../../terminal/seed-option.ts';
 import { nextCommand, shellWord } from '../../terminal/shell.ts';
+import { removeReports, type ReportFiles } from '../report/report-files.ts';
 import type { LabRuns } from './run-together.ts';
 import type { SeedOptions, SeedRange } from './seeds.ts';
 
 /** What `lockstep test` is asked to do. Its flags are checked, and have their defaults. */
-export interface TestRequest extends ImplementationOptions, SeedOptions {
+export interface TestRequest extends ImplementationOptions, SeedOptions, ReportFiles {
   readonly part?: string;
   readonly test?: string;
   readonly run?: string;
@@ -41,8 +41,6 @@ export interface TestRequest extends ImplementationOptions, SeedOptions {
   /** How long to try new seeds. With 0, no fix is checked either. */
   readonly minutes?: number;
   readonly jobs: number;
-  readonly json?: string;
-  readonly junit?: string;
   readonly bail: boolean;
   readonly watch: boolean;
   /** The watch moves on when `step` passes. Without `step`, it finds the learner's step. */
@@ -106,8 +104,7 @@ export async function prepareSuite(
   together?: readonly LabInfo[],
 ): Promise<SuiteRun> {
   // If the code doesn't build, an earlier report must not stand in for this one.
-  for (const file of [options.json, options.junit])
-    if (file !== undefined && lstatSync(file, { throwIfNoEntry: false })?.isFile() === true) rmSync(file);
+  removeReports(options);
   const choice = choiceOf(options);
   const testsIn = (one: LabInfo): string[] => chooseTests(one, choice).map(({ id }) => id);
   const implementation = await loadImplementation(labs, labFor(lab, choice), { ...options, testsIn });

@@ -1,4 +1,4 @@
-import { writeWhole } from '@lockstep/files';
+import { checkOutputFolder, hasMark, writeWhole, type OutputRules } from '@lockstep/files';
 import { languageOf, locateEntry, safeFolderName, type Engine } from '@lockstep/runs';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,6 +16,28 @@ const PRIVATE = { isPrivate: true };
 
 /** Dolos requires a time for each file. */
 const NO_TIME = new Date(0).toISOString();
+
+const INFO = 'info.csv';
+const COLUMNS = ['filename', 'full_name', 'created_at'];
+
+/** Throws `RefusedOutput` if {@link copySources} would write among an input or somebody else's files. */
+export function checkSourcesFolder(
+  folder: string,
+  labs: readonly LabInfo[],
+  rules: Omit<OutputRules, 'isOurs'>,
+): void {
+  checkOutputFolder(folder, { isOurs: () => true });
+  const isOurs = (group: string): boolean => hasMark(join(group, INFO), new RegExp(`^${COLUMNS.join()}\n`));
+  for (const { id } of labs)
+    for (const group of [id, `${id}-${LANGUAGE_FILES.id}`])
+      checkOutputFolder(join(folder, group), { ...rules, isOurs });
+}
+
+/** Writes a file of a group. The list of files comes first, because it marks the group's folder as ours. */
+function writeInGroup(group: string, path: string, text: string): void {
+  if (!existsSync(join(group, INFO))) writeWhole(join(group, INFO), stringify([COLUMNS]), PRIVATE);
+  writeWhole(join(group, path), text, PRIVATE);
+}
 
 /**
  * Copies a class's sources for plagiarism checkers, except unchanged starter files. JPlag reads `submissions/` and
@@ -41,14 +63,14 @@ export async function copySources(
   const { identities } = matchClass(submissions, grading?.roster ?? []);
   for (const lab of labs) {
     const starter = await filesOf(engine, lab, { name: 'starter', path: join(lab.folder, 'starter') });
-    for (const [file, text] of starter) writeWhole(join(folder, lab.id, 'starter', file), text, PRIVATE);
+    for (const [file, text] of starter) writeInGroup(join(folder, lab.id), join('starter', file), text);
     const given = new Set(starter.values().map(plainCode));
     const copy = (name: string, files: ReadonlyMap<string, string>, who: string, time = NO_TIME): boolean => {
       const own = [...files].filter(([, text]) => !given.has(plainCode(text)));
       for (const [file, text] of own) {
         const path = `submissions/${safeFolderName(name)}/${file}`;
         const group = isOtherSource(file) ? `${lab.id}-${LANGUAGE_FILES.id}` : lab.id;
-        writeWhole(join(folder, group, path), text, PRIVATE);
+        writeInGroup(join(folder, group), path, text);
         lines.push([group, path, spreadsheetText(who), spreadsheetText(time)]);
       }
       return own.length > 0;
@@ -65,11 +87,7 @@ export async function copySources(
   }
   for (const id of new Set([...labs.map((lab) => lab.id), ...lines.map(([group = '']) => group)])) {
     const own = lines.filter(([lab]) => lab === id).map(([, ...cells]) => cells);
-    writeWhole(
-      join(folder, id, 'info.csv'),
-      stringify([['filename', 'full_name', 'created_at'], ...own]),
-      PRIVATE,
-    );
+    writeWhole(join(folder, id, INFO), stringify([COLUMNS, ...own]), PRIVATE);
   }
   return written.size;
 }

@@ -1,6 +1,6 @@
 import { copyWhole, writeFolder, writeWhole } from '@lockstep/files';
 import { safeFolderName, toJson } from '@lockstep/runs';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseFailure, type Failure } from '@lockstep/test-harness/trace';
 import { BadGrading } from '../../formats/bad-grading.ts';
@@ -11,6 +11,7 @@ import type { Graded, Results, Times } from '../../formats/results.ts';
 import type { Similarity } from '../../similarity/similarity.ts';
 import { StoredCode } from '../../similarity/stored-code.ts';
 import { FAILURES, REPORT } from './failure-pages.ts';
+import { removeFailures } from './own-files.ts';
 import { UnfinishedFolder } from './unfinished-folder.ts';
 
 const RESULTS = 'results.json';
@@ -175,7 +176,7 @@ export class ResultsFolder {
     // Don't delete anything from a folder that we haven't written to before.
     if (!existsSync(join(this.path, RESULTS))) return;
     const stale = updated === undefined ? [''] : [...updated].map(safeFolderName);
-    for (const name of stale) rmSync(join(this.path, FAILURES, name), { recursive: true, force: true });
+    for (const name of stale) removeFailures(join(this.path, FAILURES, name));
   }
 
   #withEarlierTimes(times: Times): Times {
