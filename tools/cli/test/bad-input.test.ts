@@ -172,7 +172,7 @@ test('a write that fails leaves no temporary file', () => {
 });
 
 test('a report is written through a link that the user names, and the link stays', async () => {
-  const folder = makeFolder({ 'real.xml': 'old' });
+  const folder = makeFolder({ 'real.xml': '' });
   const link = join(folder, 'link.xml');
   symlinkSync('real.xml', link);
   await lockstep(['test', 'raft', ...ONE_RUN, '--junit', link], { cwd: folder });
@@ -192,5 +192,5 @@ test('a full disk gets advice instead of a request to report it', async () => {
     throw new Error('ENOSPC: no space left on device, write');
   };
   await run(['results', 'export'], { ...io, out, err: (text) => io.out(text) });
-  expect(said).toEqual([expect.stringContaining('Free some space, and run the same command again')]);
+  expect(said).toEqual([expect.stringContaining('Make room, and run the same command again')]);
 });

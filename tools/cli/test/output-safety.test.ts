@@ -1,10 +1,14 @@
+import { isAsset } from '@lockstep/site';
 import { spawnSync } from 'node:child_process';
+import { hash } from 'node:crypto';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { getSystemErrorName } from 'node:util';
+import { create } from 'tar';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import * as picture from '../src/commands/check/picture-file.ts';
+import { ownTarballsOf } from '../src/labs/course-edition.ts';
 import { FULL_DISK } from '../src/system/full-disk.ts';
 import { EXIT } from '../src/terminal/exit.ts';
 import { asInternalError } from '../src/terminal/internal-error.ts';
@@ -86,4 +90,19 @@ describe("the user's files beside ours", { tags: ['ci'] }, () => {
     expect(['bug.html', 'bug.shrunk.json'].map(read)).toEqual(['mine', 'mine']);
     expect(read('bug.2.shrunk.json')).toContain('lockstep-failure/');
   });
+});
+
+it("a site's older assets are known by their hash, and not by their names", () => {
+  const ours = `page-${hash('sha256', 'old').slice(0, 12)}.js`;
+  const theirs = 'app-0123456789ab.js';
+  writeFiles(cwd, { [ours]: 'old', [theirs]: 'old' });
+  expect([ours, theirs].filter((name) => isAsset(join(cwd, name)))).toEqual([ours]);
+});
+
+it("an update of a course deletes no copy that the teacher has made of the students' package", async () => {
+  const [ours, copy] = ['lockstep-students-2.0.0-01234567.tgz', 'lockstep-students-week-1.tgz'];
+  writeFiles(cwd, { 'package/tarball.txt': ours, 'lockstep/notes.txt': '' });
+  for (const name of [ours, copy])
+    await create({ gzip: true, cwd, file: join(cwd, 'lockstep', name) }, ['package']);
+  expect(await ownTarballsOf(cwd)).toEqual([ours]);
 });

@@ -4,7 +4,7 @@ import { InternalError } from '../terminal/internal-error.ts';
 
 /** What to do about a full disk. */
 export const FULL_DISK =
-  "The disk is full, or you have reached a quota or a file size limit. Make room, and run the same command again.";
+  'The disk is full, or you have reached a quota or a file size limit. Make room, and run the same command again.';
 
 /** ENOSPC, EDQUOT and EFBIG, as Node and Go word them. Node has no name for EDQUOT, and prints its number. */
 const NO_ROOM = new RegExp(
