@@ -7,6 +7,7 @@ import { closeToOthers } from '@lockstep/files';
 import { startHost, type ParentProcess, type RunningHost } from '@lockstep/host';
 import { backupCommand } from './backup/command.ts';
 import { readParts } from './backup/parts.ts';
+import { openReceipts } from './backup/receipts.ts';
 import { Recorder } from './backup/recorder.ts';
 import { serveBackups } from './backup/service.ts';
 import { loadDynamo, loadKv, loadLog, loadRaft, loadShardKv } from './code.ts';
@@ -121,12 +122,13 @@ async function enroll(
       parent.diskFailed(new Error(reason));
     }
   };
+  const forked = (peer: NodeId): void => parent.send({ kind: 'recovery', step: 'forked', servers: [peer] });
   await joinGroup(roster, {
     peers,
     mayFound,
     report: (recovery) => parent.send({ kind: 'recovery', ...recovery }),
     // An injected lying disk must reach the code under test, and not be replaced as an old copy.
-    ...(parent.faults === undefined ? { outdated } : {}),
+    ...(parent.faults === undefined ? { outdated, forked } : {}),
     shutOut: (by) => {
       const reason =
         `${by} knows another disk of ${id}, so one of them runs on an old folder. Move the old one away, so that ` +
@@ -164,7 +166,7 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
   const roster = await enroll(host, settings, earlier.length, parent);
   const meter = new UsageMeter(settings.maxBytes);
   const recorder = new Recorder(meter);
-  serveBackups(host, recorder);
+  serveBackups(host, recorder, await openReceipts(host, peers, (peer) => roster.checkedBy.has(peer)));
   announceUpgrade(host);
   let raft: Raft | undefined;
   let hasStarted = false;
@@ -242,10 +244,16 @@ async function receiveClients(settings: FrontEndSettings, parent: Starter): Prom
   const running = await startNode(parent, settings);
   const { host } = running;
   const { store, settle, measure, changes, command } = await openStore(running, settings, parent.send);
-  const { listenAt, servers, kind, isSpread, maxBytes } = settings;
+  const { listenAt, servers, kind, isSpread, maxBytes, origin } = settings;
   const cluster = changes ?? settings;
   const backup = backupCommand(
-    { host, cluster, settle, ...(isSpread === true ? { history: () => identityOf(host, servers) } : {}) },
+    {
+      host,
+      cluster,
+      settle,
+      origin,
+      ...(isSpread === true ? { history: () => identityOf(host, servers) } : {}),
+    },
     kind,
   );
   const lockstep: SessionParts['lockstep'] = async (args) => command?.(args) ?? backup(args);

@@ -29,7 +29,8 @@ export async function lockFolder(folder: string): Promise<DirectoryLock> {
 
 /** Removes the downloads and copies of killed commands from a locked folder. */
 export async function removeUnfinished(folder: string): Promise<void> {
-  for (const name of (await readdir(folder)).filter(isTemporaryName)) await rm(join(folder, name));
+  for (const name of (await readdir(folder)).filter(isTemporaryName))
+    await rm(join(folder, name), { recursive: true });
 }
 
 async function takeLock(folder: string): Promise<DirectoryLock> {

@@ -1,5 +1,6 @@
 import type { KvOptions, NodeId } from '@lockstep/api';
 import type { PeerAddress } from '@lockstep/host';
+import type { BackupHeader } from './backup/header.ts';
 import type { Membership } from './groups/membership.ts';
 
 /** The id of the process that clients connect to. Additional front ends get a number appended. */
@@ -100,6 +101,8 @@ export interface FrontEndSettings extends ProcessSettings {
   /** All servers, by replica group. In a sharded store, this includes past and future groups. */
   readonly groups: readonly ReplicaGroup[];
   readonly kind: BackupKind;
+  /** The backup that the cluster was restored from. */
+  readonly origin?: BackupHeader | undefined;
   readonly listenAt: ClientAddress;
 }
 
@@ -114,6 +117,8 @@ export type Recovery =
   | { readonly step: 'answer' | 'majority'; readonly servers: readonly NodeId[] }
   /** It treats these servers as down until their Lockstep is upgraded. */
   | { readonly step: 'upgrade'; readonly servers: readonly NodeId[] }
+  /** It treats these servers as down, because their folders and its own come from different clones of the cluster. */
+  | { readonly step: 'forked'; readonly servers: readonly NodeId[] }
   | { readonly step: 'lost' | 'agreement' | 'election' | 'rejoined' };
 
 /** The messages that a process sends to its parent. */

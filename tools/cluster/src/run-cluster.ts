@@ -242,6 +242,7 @@ function settingsOf(
       ...sharding(n),
       groups,
       kind,
+      origin: restored.last,
       listenAt,
     })),
   ];

@@ -25,7 +25,7 @@ test("a cluster starts from a backup, or from a standby's folder", async () => {
   await first.redis.incr('n');
   execFileSync('mkfifo', [join(folder, 'pipe')]);
   await expect(takeBackup(first.at, join(folder, 'pipe'))).rejects.toThrow('is not a regular file');
-  writeFileSync(file, 'an older backup');
+  writeFileSync(file, '');
   symlinkSync(file, join(folder, 'latest'));
   await takeBackup(first.at, join(folder, 'latest'));
   await first.redis.set('x', 'too late');

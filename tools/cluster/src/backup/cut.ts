@@ -10,6 +10,8 @@ export interface GroupPin extends Pin {
   readonly group: string;
   /** The server that keeps it. */
   readonly server: NodeId;
+  /** The id of that server's process. */
+  readonly boot: string;
 }
 
 /** The cluster to back up. */
@@ -122,7 +124,8 @@ export class Cuts {
         const asked = { hold, after: after[name] };
         const pinned = await this.#ask([server], (peer) => peer.pin(asked, PIN_WITHIN));
         const pin = pinned.get(server);
-        return pin && { ...pin, group: name, server };
+        const boot = seen.get(server)?.boot;
+        return pin && boot !== undefined ? { ...pin, group: name, server, boot } : undefined;
       }),
     );
     return pins.every((pin) => pin !== undefined) ? pins : undefined;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { open, stat, type FileHandle } from 'node:fs/promises';
-import { writeStreamWhole } from '@lockstep/files';
+import { readStart, writeStreamWhole } from '@lockstep/files';
 import { ClusterRefused } from '../messages.ts';
 import { withMembership } from '../migrations/backup-without-groups.ts';
 import { splitEntries } from './entries.ts';
@@ -51,6 +51,20 @@ export interface CheckedBackup {
  */
 export async function checkBackup(file: string): Promise<CheckedBackup> {
   return { file, header: (await readVerified(file)).header };
+}
+
+/** True if a file starts like a backup. */
+export function isBackup(file: string): boolean {
+  return readStart(file, FIRST_LINE.length).toString('latin1') === FIRST_LINE;
+}
+
+/**
+ * Reads only the header of a backup.
+ *
+ * @throws {@link ClusterRefused} if the header is damaged, or the file isn't a backup.
+ */
+export function peekAtBackup(file: string): Promise<BackupHeader> {
+  return reading(file, async (input) => (await readHeader(input, file)).header);
 }
 
 /** Reads one group's entries from a backup, and verifies its checksum. */

@@ -1,11 +1,15 @@
+import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { copyWhole, writeFolder } from '@lockstep/files';
 import { lockFolder, MANIFEST, removeUnfinished } from '../folder-lock.ts';
 import { ClusterRefused, type ClientAddress } from '../messages.ts';
+import type { BackupOffer } from './command.ts';
 import type { BackupHeader } from './header.ts';
 import { grantFounding } from './founding.ts';
+import { hasReceipts, lineageOf } from './lineage.ts';
 import { continues, findParts, isWhole, partFile, removePartsBefore, type Parts } from './parts.ts';
 import { BackupSource } from './take.ts';
 
@@ -19,6 +23,8 @@ export interface FollowOptions {
   readonly signal: AbortSignal;
   /** Called once the folder contains every write that was acknowledged before the last poll. */
   readonly followed?: (header: BackupHeader, polledAt: Date) => void;
+  /** Called if the cluster can't prove that it has the folder's writes, so they were copied to this subfolder. */
+  readonly kept?: (folder: string) => void;
   /** Called when a poll fails. Polling continues. */
   readonly lost?: (reason: string) => void;
 }
@@ -32,7 +38,7 @@ const MAX_PARTS = 1_000;
 /**
  * Keeps a folder in sync with a running cluster.
  *
- * @throws {@link ClusterRefused} if the folder belongs to another cluster. A failed write rejects too.
+ * @throws {@link ClusterRefused} if the folder has writes that the cluster lacks. A failed write rejects too.
  */
 export async function followCluster(options: FollowOptions): Promise<void> {
   const { at, data, signal, followed, lost } = options;
@@ -44,11 +50,13 @@ export async function followCluster(options: FollowOptions): Promise<void> {
     await removeUnfinished(data);
     grantFounding(data);
     let parts = await findParts(data);
+    // With a series of its own, the standby also notices a machine that returns to a snapshot of its memory.
+    const series = randomUUID();
     while (!signal.aborted) {
       try {
         source ??= await BackupSource.connect(at, signal);
         const polledAt = new Date();
-        parts = await takePart(source, data, parts);
+        parts = await takePart(source, parts, series, options);
         if (parts.last !== undefined) followed?.(parts.last, polledAt);
       } catch (error) {
         // An error of the file system, such as a full disk, isn't the cluster's silence.
@@ -65,20 +73,68 @@ export async function followCluster(options: FollowOptions): Promise<void> {
 }
 
 /** Downloads any new entries as the next part. */
-async function takePart(source: BackupSource, data: string, parts: Parts): Promise<Parts> {
+async function takePart(
+  source: BackupSource,
+  parts: Parts,
+  nextSeries: string,
+  { data, kept }: FollowOptions,
+): Promise<Parts> {
   const { last, files, next } = parts;
-  let known = files.length < MAX_PARTS ? last : undefined;
-  let offer = await source.offer(known);
-  if (last !== undefined && offer.history !== last.history)
-    throw new ClusterRefused(`${data} is the standby of another cluster: choose another folder with --data.`);
-  if (!isDeepStrictEqual(known?.membership, offer.membership)) known = undefined;
+  const ask = async (isIncremental: boolean): Promise<BackupOffer> => {
+    const offer = await source.offer(last, { isIncremental, nextSeries });
+    if (last !== undefined) demandSameHistory(data, last, offer);
+    return offer;
+  };
+  let offer = await ask(files.length < MAX_PARTS);
+  const isFirstProof = last !== undefined && !hasReceipts(last) && hasReceipts(offer);
+  const known = isFirstProof || !isDeepStrictEqual(last?.membership, offer.membership) ? undefined : last;
   if (known !== undefined && offer.groups.every(({ index }, n) => index === known.groups[n]?.index))
     return parts;
   // If only some groups have compacted their logs, or the groups have changed, take a full backup.
-  if (!isWhole(offer) && !(known !== undefined && continues(known, offer))) offer = await source.offer();
+  if (known !== undefined && continues(known, offer)) offer = extending(known, offer);
+  else if (!isWhole(offer)) offer = await ask(false);
+  if (isFirstProof) {
+    const folder = keepCopy(data, parts);
+    kept?.(folder);
+  }
   const file = partFile(data, next);
   const header = await source.write(offer, file);
   if (!isWhole(header)) return { files: [...files, file], first: parts.first, last: header, next: next + 1 };
   await removePartsBefore(data, next);
   return { files: [file], first: header, last: header, next: next + 1 };
+}
+
+function demandSameHistory(data: string, copy: BackupHeader, offer: BackupOffer): void {
+  const lineage = lineageOf(copy, offer);
+  if (lineage === 'foreign')
+    throw new ClusterRefused(`${data} is the standby of another cluster: choose another folder with --data.`);
+  if (lineage === 'forked')
+    throw new ClusterRefused(
+      `${data} may have writes that the cluster lacks, because the cluster runs on an old copy of its folder. ` +
+        'To keep them, stop the cluster and take over. To follow it anyway, choose another folder with --data.',
+    );
+}
+
+/** Names the part that an offer extends, so that it fits no part from a clone of this folder. */
+function extending(known: BackupHeader, offer: BackupOffer): BackupOffer {
+  const groups = offer.groups.map((part, n) => {
+    const fromSeries = known.groups[n]?.series;
+    return fromSeries === undefined ? part : { ...part, fromSeries };
+  });
+  return { ...offer, groups };
+}
+
+/** Copies the parts to a subfolder in which a cluster can start, and returns its path. */
+function keepCopy(data: string, { files, next }: Parts): string {
+  const folder = join(data, `earlier-${next - 1}`);
+  if (existsSync(folder)) return folder;
+  writeFolder(
+    folder,
+    (unfinished) => {
+      grantFounding(unfinished);
+      for (const file of files) copyWhole(file, join(unfinished, basename(file)), { isPrivate: true });
+    },
+    { isPrivate: true },
+  );
+  return folder;
 }

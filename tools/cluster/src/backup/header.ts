@@ -16,10 +16,7 @@ export interface BackupHeader {
   /** When it was taken, in ISO 8601. */
   readonly taken: string;
   readonly kind: BackupKind;
-  /**
-   * The id of the source cluster. An incremental backup must come from the same cluster as the backup that it
-   * extends.
-   */
+  /** The id of the source cluster. Its clones have the same id, and only receipts tell them apart. */
   readonly history: string;
   /** The groups, if this is a sharded store. */
   readonly membership?: Membership;
@@ -36,6 +33,10 @@ export interface BackupPart {
   readonly index: number;
   readonly term: number;
   readonly bytes: number;
+  /** With `index`, this is the part's receipt; see receipts.ts. Releases up to 2.0.0 issued none. */
+  readonly series?: string;
+  /** The series of the part that this one extends. */
+  readonly fromSeries?: string;
 }
 
 const count = z.int().check(z.minimum(0));
@@ -66,6 +67,8 @@ const HEADER = z.object({
         index: count,
         term: z.number(),
         bytes: count.check(z.maximum(BACKUP_LIMITS.groupBytes)),
+        series: z.exactOptional(z.string()),
+        fromSeries: z.exactOptional(z.string()),
       }),
     )
     .check(z.minLength(1), z.maxLength(BACKUP_LIMITS.groups + 1)),

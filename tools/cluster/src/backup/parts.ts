@@ -67,7 +67,10 @@ async function partNumbers(folder: string): Promise<number[]> {
 
 /** True if a backup starts exactly where `last` ends. */
 export function continues(last: BackupHeader, { groups }: Pick<BackupHeader, 'groups'>): boolean {
-  return groups.every(({ from }, n) => from === last.groups[n]?.index);
+  return groups.every(({ from, fromSeries }, n) => {
+    const before = last.groups[n];
+    return from === before?.index && (fromSeries === undefined || fromSeries === before.series);
+  });
 }
 
 /** Reads one group's entries from all parts. */

@@ -56,6 +56,8 @@ export interface Restored {
   readonly id: string | undefined;
   /** The names of the groups in the backup. */
   readonly groups: readonly string[];
+  /** The header of the last file. */
+  readonly last: BackupHeader | undefined;
 }
 
 /**
@@ -66,7 +68,7 @@ export interface Restored {
 export function checkRestored(folder: string, { files, first, last }: Parts, kind: BackupKind): Restored {
   const groups = last?.groups.map(({ group }) => group) ?? [];
   const id = first === undefined ? undefined : `${first.history} ${first.taken}`;
-  if (last === undefined || describe(last.kind) === describe(kind)) return { files, id, groups };
+  if (last === undefined || describe(last.kind) === describe(kind)) return { files, id, groups, last };
   throw new ClusterRefused(
     `The backup in ${folder} was written by ${describe(last.kind)}; it can't be read by ` +
       `${describe(kind)}. Start it with the same lab and --impl, and for shardkv the same --groups, ` +

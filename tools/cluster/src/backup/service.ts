@@ -1,6 +1,7 @@
 import type { Host } from '@lockstep/api';
 import { randomUUID } from 'node:crypto';
 import { Pins } from './pins.ts';
+import type { ReceiptsRpc } from './receipts.ts';
 import type { Position, Recorder } from './recorder.ts';
 
 /**
@@ -56,7 +57,7 @@ const HOLD_MS = 3_000;
 const EXPIRE_EVERY_MS = 60_000;
 
 /** Lets front ends of the cluster take backups from this server. */
-export function serveBackups(host: Host, recorder: Recorder): void {
+export function serveBackups(host: Host, recorder: Recorder, receipts?: ReceiptsRpc): void {
   const boot = randomUUID();
   const pins = new Pins(() => host.clock.now());
   const expire = (): void => {
@@ -88,5 +89,5 @@ export function serveBackups(host: Host, recorder: Recorder): void {
     },
     read: ({ id, offset }) => pins.read(id, offset, PIECE_BYTES),
   };
-  host.scope(BACKUP).serve(service);
+  host.scope(BACKUP).serve({ ...service, ...receipts });
 }

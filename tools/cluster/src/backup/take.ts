@@ -1,12 +1,21 @@
 import { Redis } from 'ioredis';
 import { realpathSync, statSync } from 'node:fs';
+import { checkOutput, RefusedOutput, type OutputRules } from '@lockstep/files';
 import { ClusterRefused, type ClientAddress } from '../messages.ts';
-import type { BackupOffer } from './command.ts';
-import { checkBackup, writeBackup } from './file.ts';
-import type { BackupHeader } from './header.ts';
+import type { BackupOffer, BackupRequest } from './command.ts';
+import { isBackup, peekAtBackup, writeBackup } from './file.ts';
+import { toHeader, type BackupHeader } from './header.ts';
+import { lineageOf, reaches } from './lineage.ts';
 
 /** The timeout for a command. It is longer than any of the cluster's own timeouts. */
 const ANSWER_WITHIN_MS = 60_000;
+
+interface OfferOptions {
+  /** Leaves out the entries of the earlier copy, if the logs still reach back to it. */
+  readonly isIncremental?: boolean;
+  /** The series for the new copy's receipts. */
+  readonly nextSeries?: string;
+}
 
 /** A backup client for a running cluster. All methods reject if the cluster doesn't respond. */
 export class BackupSource {
@@ -48,13 +57,23 @@ export class BackupSource {
   /**
    * Makes the servers pin their data.
    *
-   * @param after an earlier backup, whose entries are left out.
+   * @param earlier the copy that the new one will extend or replace. The cluster checks its receipts.
    */
-  async offer(after?: BackupHeader): Promise<BackupOffer> {
-    const positions = after?.groups.map(({ group, index, term }) => [group, { index, term }]);
-    const known = positions === undefined ? [] : [JSON.stringify(Object.fromEntries(positions))];
+  async offer(
+    earlier?: BackupHeader,
+    { isIncremental, nextSeries }: OfferOptions = {},
+  ): Promise<BackupOffer> {
+    const request: BackupRequest = {};
+    for (const { group, index, term, series } of earlier?.groups ?? [])
+      request[group] = {
+        index: isIncremental === true ? index : 0,
+        term,
+        ...(series !== undefined && { receipt: { series, index } }),
+        ...(nextSeries !== undefined && { nextSeries }),
+      };
     try {
-      return JSON.parse(String(await this.#redis.call('LOCKSTEP', 'BACKUP', ...known))) as BackupOffer;
+      const reply = await this.#redis.call('LOCKSTEP', 'BACKUP', JSON.stringify(request));
+      return JSON.parse(String(reply)) as BackupOffer;
     } catch (error) {
       throw explained(error as Error);
     }
@@ -65,14 +84,9 @@ export class BackupSource {
    *
    * @param lastCheck runs after the download. If it rejects, the file stays as it was.
    */
-  async write(
-    { groups, ...about }: BackupOffer,
-    file: string,
-    lastCheck?: () => Promise<void>,
-  ): Promise<BackupHeader> {
-    const parts = groups.map(({ group, from, index, term, bytes }) => ({ group, from, index, term, bytes }));
-    const header: BackupHeader = { ...about, groups: parts };
-    await writeBackup(file, header, this.#readAll(groups, lastCheck));
+  async write(offer: BackupOffer, file: string, lastCheck?: () => Promise<void>): Promise<BackupHeader> {
+    const header = toHeader(offer);
+    await writeBackup(file, header, this.#readAll(offer.groups, lastCheck));
     return header;
   }
 
@@ -110,25 +124,65 @@ function explained({ message }: Error): Error {
  *
  * @param at the cluster's client address.
  * @throws {@link ClusterRefused} if there is no such cluster, or it can't be backed up now.
+ * @throws `RefusedOutput` if the file is no backup, or may have writes that the cluster lacks.
  */
-export async function takeBackup(at: ClientAddress, file: string): Promise<BackupHeader> {
+export async function takeBackup(
+  at: ClientAddress,
+  file: string,
+  { force = false, inputs = [] }: Omit<OutputRules, 'isOurs'> = {},
+): Promise<BackupHeader> {
   let source: BackupSource | undefined;
   try {
     // A finished backup is renamed into place, which would replace a link or a device.
     const found = statSync(file, { throwIfNoEntry: false });
     if (found?.isFile() === false) throw new Error(`${file} is not a regular file`);
+    checkOutput(file, { inputs, force, isOurs: isBackup });
     source = await BackupSource.connect(at);
-    const offer = await source.offer();
-    // A slow backup must not replace one that has overtaken it, and has promised more writes.
+    const earlier = force ? undefined : await earlierBackup(file);
+    const offer = await source.offer(earlier);
+    if (earlier !== undefined) demandSuccessor(file, earlier, offer);
     return await source.write(offer, found === undefined ? file : realpathSync(file), async () => {
       if (statSync(file, { throwIfNoEntry: false })?.mtimeMs === found?.mtimeMs) return;
-      const other = await checkBackup(file).catch(() => undefined);
-      if (other !== undefined && other.header.taken > offer.taken)
+      const other = await (force ? peekAtBackup(file).catch(() => undefined) : earlierBackup(file));
+      // A slow backup must not replace one that has overtaken it, and has promised more writes.
+      if (other !== undefined && other.taken > offer.taken)
         throw new Error(`another command has written a newer backup to ${file}`);
+      if (other !== undefined && !force && (other.history !== offer.history || !reaches(offer, other)))
+        throw new Error(`another command has written a different backup to ${file}`);
     });
   } catch (error) {
+    if (error instanceof RefusedOutput) throw error;
     throw new ClusterRefused(`Could not back up ${at.host}:${at.port}: ${(error as Error).message}.`);
   } finally {
     source?.close();
   }
+}
+
+const OR_FORCE = 'Choose another path, or write over it with --force.';
+
+/** Returns the header of the backup that is about to be replaced, unless the file is missing or empty. */
+async function earlierBackup(file: string): Promise<BackupHeader | undefined> {
+  if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) === 0) return undefined;
+  try {
+    return await peekAtBackup(file);
+  } catch (error) {
+    throw new RefusedOutput(`${(error as Error).message} ${OR_FORCE}`);
+  }
+}
+
+/** A backup may be the only copy of its writes, unless the cluster has them too. */
+function demandSuccessor(file: string, earlier: BackupHeader, offer: BackupOffer): void {
+  const { origin } = offer;
+  const isOfOrigin = origin?.history === earlier.history;
+  if (isOfOrigin && reaches(origin, earlier)) return;
+  if (isOfOrigin)
+    throw new RefusedOutput(
+      `${file} is newer than the backup that this cluster was restored from. ${OR_FORCE}`,
+    );
+  const lineage = lineageOf(earlier, offer);
+  if (lineage === 'foreign') throw new RefusedOutput(`${file} is a backup of another cluster. ${OR_FORCE}`);
+  if (lineage === 'forked')
+    throw new RefusedOutput(
+      `${file} may have writes that this cluster lacks, because the cluster runs on an old copy of its folder. ${OR_FORCE}`,
+    );
 }

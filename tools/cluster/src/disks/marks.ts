@@ -8,27 +8,37 @@ import type { Roster } from './roster.ts';
  * stores the new mark before it sends it. So a peer that has seen a higher mark proves that the disk has lost writes.
  *
  * One counter for all peers wouldn't do: while a witness is down, an old copy could count past the mark that it knows.
+ *
+ * Two clones of a cluster can count to the same marks with different logs. So each mark also has a random tag, and
+ * servers whose tags don't fit treat each other as down. Either side may have acknowledged writes, so no disk is dropped.
  */
 
 const RAISE_EVERY_MS = 200;
+
+/** A peer that is an old copy rejects marks too, but only until it finds that out. */
+const REPORT_AFTER_REJECTIONS = 10;
 
 /** The options of {@link exchangeMarks}. */
 export interface MarkOptions {
   readonly peers: readonly NodeId[];
   /** Called once if a peer proves that this disk is an old copy. Without it, the disk is trusted anyway. */
   readonly outdated?: (witness: NodeId) => void;
+  /** Called if a peer's disk comes from another clone of the cluster. Without it, the peer is trusted anyway. */
+  readonly forked?: (peer: NodeId) => void;
 }
 
 /**
  * Keeps raising this disk's marks. Resolves once every peer has had the chance to object, and never if one did. The
  * log talks only to the peers that have checked the disk in this boot, so a peer that is down now objects in time too.
  */
-export async function exchangeMarks(roster: Roster, { peers, outdated }: MarkOptions): Promise<void> {
+export async function exchangeMarks(roster: Roster, { peers, outdated, forked }: MarkOptions): Promise<void> {
   let isOutdated = false;
   /** The number of the log's writes that each peer's mark covers. */
   const covered = new Map<NodeId, number>();
   /** The peers that have stored their current mark. */
   const informed = new Set<NodeId>();
+  /** How many greetings in a row each peer has rejected. */
+  const rejections = new Map<NodeId, number>();
 
   const showMark = async (peer: NodeId): Promise<void> => {
     const answer = await roster.greet(peer);
@@ -37,7 +47,15 @@ export async function exchangeMarks(roster: Roster, { peers, outdated }: MarkOpt
       isOutdated = true;
       roster.checkedBy.clear();
       outdated(peer);
-    } else informed.add(peer);
+    } else if (forked !== undefined && answer.isForked === true) {
+      roster.checkedBy.delete(peer);
+      const count = (rejections.get(peer) ?? 0) + 1;
+      rejections.set(peer, count);
+      if (count === REPORT_AFTER_REJECTIONS) forked(peer);
+    } else {
+      rejections.delete(peer);
+      informed.add(peer);
+    }
   };
   const raiseMark = async (peer: NodeId): Promise<void> => {
     if (!informed.has(peer)) await showMark(peer);

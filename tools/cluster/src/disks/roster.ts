@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import type { CallContext, Host, NodeId } from '@lockstep/api';
 
 /** A `new` disk doesn't know yet whether it replaces a `lost` one. Only a `member` runs its log. */
@@ -29,12 +30,23 @@ export interface Answer {
   readonly log?: LogStatus | undefined;
   /** The highest mark that it has seen of the caller's disk, if any. marks.ts explains marks. */
   readonly seenMark?: number | undefined;
+  /** True if the caller's mark doesn't follow the last one that this server has seen of that disk. */
+  readonly isForked?: boolean;
+}
+
+/** The random tag of a mark, which a clone of the disk can't draw again. */
+export interface MarkTag {
+  readonly mark: number;
+  readonly tag: string;
+  /** The tag of the mark before it. */
+  readonly previous: string | undefined;
 }
 
 /** What a server tells a peer about its disk. */
 export interface Greeting extends Demand {
   readonly disk: string;
   readonly mark?: number;
+  readonly tag?: MarkTag | undefined;
 }
 
 /** The RPCs that the servers of a group use to track each other's disks. */
@@ -53,6 +65,8 @@ const OWN = 'own';
 const OF = 'of ';
 const MARK_FOR = 'mark for ';
 const SEEN_MARK = 'seen mark of ';
+const TAG_FOR = 'tag for ';
+const SEEN_TAG = 'seen tag of ';
 const IDENTITY = 'identity';
 
 /** A leader gives way by falling silent. It then serves again for a while, in case its log never replaces it. */
@@ -77,6 +91,8 @@ export class Roster {
   readonly #marks = new Map<NodeId, number>();
   /** The highest marks of other disks, by their ids. */
   readonly #seenMarks = new Map<string, number>();
+  readonly #tags = new Map<NodeId, MarkTag>();
+  readonly #seenTags = new Map<string, MarkTag>();
   #state: DiskState = 'new';
   #stored = Promise.resolve();
   #silence = { lastTerm: -1, since: -Infinity };
@@ -93,7 +109,13 @@ export class Roster {
     const load = async <T>(prefix: string, into: Map<string, T>): Promise<void> => {
       for (const [name, value] of await disk.entries<T>(prefix)) into.set(name.slice(prefix.length), value);
     };
-    await Promise.all([load(OF, this.disks), load(MARK_FOR, this.#marks), load(SEEN_MARK, this.#seenMarks)]);
+    await Promise.all([
+      load(OF, this.disks),
+      load(MARK_FOR, this.#marks),
+      load(SEEN_MARK, this.#seenMarks),
+      load(TAG_FOR, this.#tags),
+      load(SEEN_TAG, this.#seenTags),
+    ]);
     this.disks.set(this.host.id, own?.id ?? id);
     // Persist the id before any server sees it, so that it is the same after a crash.
     if (own === undefined) await this.become(state);
@@ -135,15 +157,18 @@ export class Roster {
   /** Greetings carry the new mark only once it's stored. Otherwise a crash would look like an old copy. */
   async raiseMark(peer: NodeId): Promise<void> {
     const mark = this.markFor(peer) + 1;
-    await this.#store({ [MARK_FOR + peer]: mark });
+    const tag = { mark, tag: randomUUID(), previous: tagOf(mark - 1, this.#tags.get(peer))?.tag };
+    await this.#store({ [MARK_FOR + peer]: mark, [TAG_FOR + peer]: tag });
     this.#marks.set(peer, mark);
+    this.#tags.set(peer, tag);
   }
 
   /** Exchanges disks with a peer. Returns undefined if it doesn't respond. */
   async greet(id: NodeId, demand: Demand = {}): Promise<Answer | undefined> {
     const peer = this.host.peer<DisksRpc>(id);
     const before = this.disks.get(id);
-    const greeting = { ...demand, disk: this.own, mark: this.markFor(id) };
+    const mark = this.markFor(id);
+    const greeting = { ...demand, disk: this.own, mark, tag: tagOf(mark, this.#tags.get(id)) };
     const answer = await peer.greet(greeting).catch(() => undefined);
     const disk = answer?.disks[id];
     if (answer === undefined || disk === undefined) return undefined;
@@ -152,15 +177,16 @@ export class Roster {
     return answer;
   }
 
-  async #answer(from: NodeId, { disk, mark = 0, replaces, lastTerm }: Greeting): Promise<Answer> {
+  async #answer(from: NodeId, { disk, mark = 0, tag, replaces, lastTerm }: Greeting): Promise<Answer> {
     this.#accept(from, disk, replaces);
-    const seenMark = this.#noteMark(disk, mark);
+    const isForked = !follows(tag, tagOf(this.#seenMarks.get(disk), this.#seenTags.get(disk)));
+    const seenMark = isForked ? this.#seenMarks.get(disk) : this.#noteMark(disk, mark, tag);
     const now = this.host.clock.now();
     const isDue = now > this.#silence.since + SILENT_EVERY_MS;
     if (lastTerm !== undefined && (isDue || lastTerm > this.#silence.lastTerm))
       this.#silence = { lastTerm, since: now };
     const disks = Object.fromEntries(this.disks);
-    const answer = { disks, state: this.#state, setup: this.setup, log: this.log(), seenMark };
+    const answer = { disks, state: this.#state, setup: this.setup, log: this.log(), seenMark, isForked };
     await this.#stored;
     return answer;
   }
@@ -174,15 +200,28 @@ export class Roster {
   }
 
   /** Returns the highest mark of that disk. */
-  #noteMark(disk: string, mark: number): number {
+  #noteMark(disk: string, mark: number, tag: MarkTag | undefined): number {
     const seen = this.#seenMarks.get(disk) ?? 0;
     if (mark <= seen) return seen;
     this.#seenMarks.set(disk, mark);
-    this.#store({ [SEEN_MARK + disk]: mark }).catch(() => undefined);
+    if (tag !== undefined) this.#seenTags.set(disk, tag);
+    this.#store({ [SEEN_MARK + disk]: mark, [SEEN_TAG + disk]: tag }).catch(() => undefined);
     return mark;
   }
 
   #store(batch: Record<string, unknown>): Promise<void> {
     return (this.#stored = this.#stored.then(() => this.host.disk.write(batch)));
   }
+}
+
+/** Returns the tag if it belongs to this mark. A release without tags raises only the mark. */
+function tagOf(mark: number | undefined, tag: MarkTag | undefined): MarkTag | undefined {
+  return tag?.mark === mark ? tag : undefined;
+}
+
+/** A disk raises a mark only once the peer has stored it. So it shows the mark that the peer has seen, or the next. */
+function follows(shown: MarkTag | undefined, seen: MarkTag | undefined): boolean {
+  // A lower mark comes from a delayed greeting, or from an old copy that will learn of the higher one.
+  if (shown === undefined || seen === undefined || shown.mark < seen.mark) return true;
+  return seen.tag === (shown.mark === seen.mark ? shown.tag : shown.previous);
 }

@@ -24,14 +24,19 @@ export class Drives {
     const host = withDisk(machine, machine.scope(name));
     const roster = new Roster(host, this.setup);
     await roster.open(name, 'new');
+    let isShutOut = false;
     await joinGroup(roster, {
       peers,
       mayFound: this.mayFound,
       report: (recovery) => this.steps.set(id, Object.values(recovery).join(' ')),
       outdated: (witness) => this.steps.set(id, `outdated, says ${witness}`),
-      shutOut: () => this.steps.set(id, 'shut out'),
+      forked: (peer) => this.steps.set(id, `forked from ${peer}`),
+      shutOut: () => {
+        isShutOut = true;
+        this.steps.set(id, 'shut out');
+      },
     });
-    this.steps.set(id, 'runs');
+    if (!isShutOut) this.steps.set(id, 'runs');
     return { host, roster };
   }
 }

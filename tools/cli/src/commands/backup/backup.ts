@@ -11,6 +11,7 @@ export interface BackupOptions {
   readonly port: number;
   readonly host: string;
   readonly passwordFile?: string;
+  readonly force?: boolean;
 }
 
 /** The options of `lockstep restore`. */
@@ -20,8 +21,9 @@ export interface RestoreOptions {
 
 /** Backs up a running cluster. */
 export async function backup(io: Io, file: string, options: BackupOptions): Promise<number> {
-  const { host, port } = options;
-  const { kind, groups } = await refusing(takeBackup({ host, port, ...readPassword(options) }, file));
+  const { host, port, force, passwordFile } = options;
+  const at = { host, port, ...readPassword(options) };
+  const { kind, groups } = await refusing(takeBackup(at, file, { force, inputs: [passwordFile] }));
   const bytes = groups.reduce((sum, part) => sum + part.bytes, 0);
   io.out(
     `${shortPath(file)} has every write that ${host}:${port} had acknowledged (${kind.system}, ` +

@@ -16,6 +16,7 @@ export function addBackup(program: Command, io: Io, settle: Settle): void {
     .addOption(new Option('--port <port>', "the cluster's port").default(6379).argParser(parsePort))
     .option('--host <address>', "the cluster's address", '127.0.0.1')
     .option('--password-file <file>', "read the cluster's password from the first line of this file")
+    .option('--force', "replace the file even if it isn't an earlier backup of this cluster")
     .action(async (file: string, options: BackupOptions) => {
       const { backup } = await import('./backup.ts');
       settle(await backup(io, file, options));

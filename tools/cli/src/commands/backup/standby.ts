@@ -45,6 +45,13 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
           copied = kind;
           report(true, `${folder} follows ${where}  ${dim('Ctrl-C stops')}`);
         },
+        kept: (earlier) =>
+          io.out(
+            said(
+              io,
+              `an older Lockstep wrote ${folder}, so it gets a whole new copy; ${shortPath(earlier)} keeps the old one`,
+            ),
+          ),
         lost: (reason) => report(false, `${where} is not responding, retrying: ${reason}`),
       }),
     );

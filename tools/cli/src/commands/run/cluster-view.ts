@@ -156,6 +156,11 @@ function describeRecovery(io: Io, id: string, recovery: Recovery): string {
       );
     case 'upgrade':
       return said(io, `${id} refuses ${servers} until you upgrade Lockstep there`);
+    case 'forked':
+      return said(
+        io,
+        `${id} treats ${servers} as down, because their folders come from different copies of the cluster: move the wrong folder away`,
+      );
     case 'majority':
       return [
         said(
