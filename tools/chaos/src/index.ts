@@ -1,10 +1,13 @@
 /**
  * Injects faults into real clusters: kills, pauses, partitions and disk failures. Meanwhile, clients record a history
- * for the linearizability checker.
+ * for the linearizability checker. It also rolls back and clones the clusters' folders.
  *
  * @packageDocumentation
  */
-export { ChaosRefused, runChaos } from './run-chaos.ts';
+export { runCopies } from './copies/run-copies.ts';
+export type { CopiesOptions, CopiesOutcome } from './copies/run-copies.ts';
+export { ChaosRefused } from './folder.ts';
+export { runChaos } from './run-chaos.ts';
 export type { ChaosEvents, ChaosOptions, ChaosOutcome } from './run-chaos.ts';
 export { ClusterFailed } from './staged-cluster.ts';
 export type { ChaosCluster } from './staged-cluster.ts';

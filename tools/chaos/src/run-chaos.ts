@@ -1,6 +1,5 @@
-import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isTemporaryName, writeWhole } from '@lockstep/files';
+import { writeWhole } from '@lockstep/files';
 import type { Random } from '@lockstep/api';
 import { makeRandom } from '@lockstep/host';
 import { check, kv } from '@lockstep/linearizability';
@@ -11,18 +10,9 @@ import { Workload } from './clients/workload.ts';
 import { chooseScene } from './faults/scenes.ts';
 import type { FaultKind } from './faults/scenes.ts';
 import type { CountedFault, Note } from './faults/stage.ts';
+import { ChaosRefused, emptyFolder, FAULTS, HISTORY } from './folder.ts';
 import { StagedCluster } from './staged-cluster.ts';
 import type { ChaosCluster } from './staged-cluster.ts';
-
-/** Thrown if a run can't start with the given options. */
-export class ChaosRefused extends Error {
-  override readonly name = 'ChaosRefused';
-}
-
-const HISTORY = 'history.jsonl';
-
-/** The files that a run may leave in its folder. The picture is added when the history is checked. */
-const OUTPUT_FILES = new Set([HISTORY, 'faults.txt', 'picture.html', 'cluster']);
 
 /** The options of `runChaos`. */
 export interface ChaosOptions {
@@ -131,19 +121,8 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
     run.end();
     await cluster?.stop();
     await history.close();
-    writeWhole(join(folder, 'faults.txt'), notes.map((line) => `${line}\n`).join(''));
+    writeWhole(join(folder, FAULTS), notes.map((line) => `${line}\n`).join(''));
   }
-}
-
-/** Deletes the files of an earlier run. Refuses a folder that contains anything else. */
-async function emptyFolder(folder: string): Promise<void> {
-  await mkdir(folder, { recursive: true });
-  const names = await readdir(folder);
-  const isOurs = names.length === 0 || names.includes(HISTORY);
-  if (!isOurs || names.some((name) => !OUTPUT_FILES.has(name) && !isTemporaryName(name)))
-    throw new ChaosRefused(`${folder} contains other files: choose a separate folder for chaos runs`);
-  // If that run was just killed, its servers may still be writing.
-  for (const name of names) await rm(join(folder, name), { recursive: true, force: true, maxRetries: 10 });
 }
 
 async function seeThatItAnswers(address: RedisAddress, history: History): Promise<void> {

@@ -2,7 +2,7 @@ import type { NodeId, Random } from '@lockstep/api';
 import type { DiskFault, FaultControls, Leader, ReplicaGroup, ShardMove } from '@lockstep/cluster';
 
 /** The faults that the summary counts. */
-export type CountedFault = 'kill' | 'stop' | 'cut' | 'disk fault' | 'group change';
+export type CountedFault = 'kill' | 'stop' | 'cut' | 'disk fault' | 'group change' | 'rollback' | 'clone';
 
 /** Receives a short description of each action, and its kind if it was a fault. */
 export type Note = (what: string, fault?: CountedFault) => void;

@@ -1,6 +1,21 @@
-import { ChaosRefused, ClusterFailed, DEFAULT_FAULTS, FAULT_KINDS, runChaos } from '@lockstep/chaos';
-import type { ChaosOptions, ChaosOutcome, CountedFault, FaultKind, RedisAddress } from '@lockstep/chaos';
+import {
+  ChaosRefused,
+  ClusterFailed,
+  DEFAULT_FAULTS,
+  FAULT_KINDS,
+  runChaos,
+  runCopies,
+} from '@lockstep/chaos';
+import type {
+  ChaosOptions,
+  ChaosOutcome,
+  CopiesOptions,
+  CountedFault,
+  FaultKind,
+  RedisAddress,
+} from '@lockstep/chaos';
 import { ignoreInGit } from '@lockstep/files';
+import { visibleText } from '@lockstep/test-harness/text';
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { chooseCode } from '../../code/choose-code.ts';
@@ -33,29 +48,30 @@ export interface ChaosCommandOptions extends Pick<ImplementationOptions, 'impl' 
 const MAX_SEED = 999_999;
 const DEFAULT_GROUPS = 2;
 
+/** This fault undoes writes on purpose, so it has its own judge and excludes the others. */
+const COPIES = 'copies';
+
 /** Injects faults into a store, and reports whether the clients' history is linearizable. */
 export async function chaos(io: Io, labId: string, options: ChaosCommandOptions): Promise<number> {
   if (options.redis === undefined) demandUnix();
-  const faults = faultsOf(options);
+  const faults = faultsOf(labId, options);
   const target = await targetOf(labId, options);
-  if (faults.includes('groups') && 'system' in target && target.system !== 'shardkv')
+  if (faults !== COPIES && faults.includes('groups') && 'system' in target && target.system !== 'shardkv')
     throw new UsageError('The fault "groups" applies only to shardkv.');
   const seed = options.seed ?? String(randomInt(MAX_SEED));
   const folder = options.out ?? '.lockstep/chaos';
   ignoreInGit(folder);
   const view = new ChaosView(io);
   const { seconds } = options;
-  const causes = 'redis' in target ? said(io, 'clients alone') : faults.join(', ');
+  const causes = 'redis' in target ? said(io, 'clients alone') : [faults].flat().join(', ');
   io.out(said(io, `${seconds} s of ${causes}; --seed ${seed}`));
   if ('code' in target) io.out(describeCode(io, target.code));
-  let isInterrupted = false;
-  let outcome: ChaosOutcome;
+  const run = { seed, folder, seconds, events: view };
   try {
-    outcome = await interruptible(async (signal) => {
-      const run = await runChaos({ target, faults, seed, folder, seconds, signal, events: view });
-      isInterrupted = signal.aborted;
-      return run;
-    });
+    if (faults !== COPIES) return await injectFaults(io, { ...run, target, faults });
+    if ('redis' in target)
+      throw new UsageError('The fault "copies" needs the folders, so leave out --redis.');
+    return await copyFolders(io, { ...run, target });
   } catch (error) {
     if (error instanceof ChaosRefused) {
       const why: string = `${error.message}.`;
@@ -64,9 +80,44 @@ export async function chaos(io: Io, labId: string, options: ChaosCommandOptions)
     if (!(error instanceof ClusterFailed)) throw error;
     io.err(`chaos: ${error.message}`);
     return EXIT.failed;
-  } finally {
-    view.end();
   }
+}
+
+type Run<Options> = Omit<Options, 'signal'> & { readonly events: ChaosView };
+
+/** Runs until the end or Ctrl-C, and then clears the status line. */
+function watched<Outcome>(
+  view: ChaosView,
+  run: (signal: AbortSignal) => Promise<Outcome>,
+): Promise<{ outcome: Outcome; isInterrupted: boolean }> {
+  return interruptible(async (signal) => ({
+    outcome: await run(signal),
+    isInterrupted: signal.aborted,
+  })).finally(() => view.end());
+}
+
+async function copyFolders(io: Io, run: Run<CopiesOptions>): Promise<number> {
+  const { folder, events: view } = run;
+  const { outcome, isInterrupted } = await watched(view, (signal) => runCopies({ ...run, signal }));
+  const { operations, scenes, refusals, violation } = outcome;
+  const list = shortPath(join(folder, 'faults.txt'));
+  io.out(said(io, `${operations} operations, ${view.faults || said(io, 'no faults')}: ${list}`));
+  if (violation !== undefined) {
+    io.err(`chaos: ${visibleText(violation)}`);
+    return EXIT.failed;
+  }
+  if (scenes > 0)
+    io.out(
+      said(io, `No write was lost or mixed up. Refusals, each with its reason in that file: ${refusals}`),
+    );
+  else io.err(said(io, 'chaos: no rollback or clone was checked. This is not a pass.'));
+  if (isInterrupted) return EXIT.interrupted;
+  return scenes > 0 ? EXIT.ok : EXIT.unknown;
+}
+
+async function injectFaults(io: Io, run: Run<ChaosOptions>): Promise<number> {
+  const { folder, target, events: view } = run;
+  const { outcome, isInterrupted } = await watched(view, (signal) => runChaos({ ...run, signal }));
   const list = shortPath(join(folder, 'faults.txt'));
   io.out(said(io, `${outcome.operations} operations, ${view.faults || said(io, 'no faults')}: ${list}`));
   const status = await judge(io, folder, outcome);
@@ -103,12 +154,15 @@ async function judge(
   return status === EXIT.ok && stuck !== undefined ? EXIT.failed : status;
 }
 
-function faultsOf({ faults }: ChaosCommandOptions): readonly FaultKind[] {
-  if (faults === undefined) return DEFAULT_FAULTS;
+function faultsOf(labId: string, { faults }: ChaosCommandOptions): readonly FaultKind[] | typeof COPIES {
+  if (faults === COPIES) return COPIES;
+  if (faults === undefined) return labId === 'dynamo' ? COPIES : DEFAULT_FAULTS;
+  if (labId === 'dynamo') throw new UsageError('dynamo is not linearizable, so its only fault is "copies".');
   return wordsOf(faults).map((name) => {
+    if (name === COPIES) throw new UsageError('The fault "copies" runs alone: leave out the others.');
     const kind = FAULT_KINDS.find((each) => each === name);
     if (kind === undefined)
-      throw new UsageError(`Unknown fault "${name}": choose from ${FAULT_KINDS.join(', ')}.`);
+      throw new UsageError(`Unknown fault "${name}": choose from ${[...FAULT_KINDS, COPIES].join(', ')}.`);
     return kind;
   });
 }
@@ -116,16 +170,16 @@ function faultsOf({ faults }: ChaosCommandOptions): readonly FaultKind[] {
 async function targetOf(labId: string, options: ChaosCommandOptions): Promise<ChaosOptions['target']> {
   const labs = await usableLabs();
   const lab = findLab(labs, labId);
-  if (lab.id !== 'kv' && lab.id !== 'shardkv')
-    throw new UsageError(`chaos doesn't support ${lab.title}: choose kv or shardkv.`);
+  if (lab.id !== 'kv' && lab.id !== 'shardkv' && lab.id !== 'dynamo')
+    throw new UsageError(`chaos doesn't support ${lab.title}: choose kv, shardkv or dynamo.`);
   if (options.redis !== undefined)
     return { redis: { ...addressOf(options.redis), ...readPassword(options) } };
   const [code] = await chooseCode(labs, lab.id, options, { code: 'ours' });
   const loaded = await loadImplementation(labs, lab, { ...code.options, ...onlySimulated() });
   const { servers, reads, groups = DEFAULT_GROUPS } = options;
-  if (lab.id === 'kv' && options.groups !== undefined)
+  if (lab.id !== 'shardkv' && options.groups !== undefined)
     throw new UsageError('--groups applies only to shardkv.');
-  const size = lab.id === 'kv' ? {} : { groups };
+  const size = lab.id === 'shardkv' ? { groups } : {};
   return { system: lab.id, servers, ...size, code: codeOf(lab.id, loaded), reads };
 }
 

@@ -13,7 +13,7 @@ export function addChaos(program: Command, io: Io, settle: Settle): void {
       'Run a key/value store under load while killing, pausing and partitioning its servers. Then check ' +
         'that the history is linearizable.',
     )
-    .argument('<lab>', 'the system to run: kv or shardkv')
+    .argument('<lab>', 'the system to run: kv, shardkv or dynamo')
     .addOption(new Option('--seconds <n>', 'how long').default(60).argParser(parseCount))
     .addOption(new Option('--servers <n>', 'how many servers').default(3).argParser(parseCount))
     .addOption(new Option('--groups <n>', 'number of shardkv groups (default: 2)').argParser(parseCount))
@@ -27,7 +27,8 @@ export function addChaos(program: Command, io: Io, settle: Settle): void {
     )
     .option(
       '--faults <kinds>',
-      'the faults to inject: kill, pause, partition, disk, lying-disk, groups (default: the first four)',
+      'the faults to inject: kill, pause, partition, disk, lying-disk, groups (default: the first four); ' +
+        'or copies, which rolls back and clones folders (the only choice for dynamo)',
     )
     .option(
       '--seed <n>',

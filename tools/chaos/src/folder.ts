@@ -1,0 +1,29 @@
+import { mkdir, readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { isTemporaryName, writeWhole } from '@lockstep/files';
+
+/** Thrown if a run can't start with the given options. */
+export class ChaosRefused extends Error {
+  override readonly name = 'ChaosRefused';
+}
+
+/** The file with the clients' operations. It also marks the folder as that of a run. */
+export const HISTORY = 'history.jsonl';
+
+/** The file that lists the faults. */
+export const FAULTS = 'faults.txt';
+
+/** The files that a run may leave in its folder. The picture is added when the history is checked. */
+const OUTPUT_FILES = new Set([HISTORY, FAULTS, 'picture.html', 'cluster']);
+
+/** Deletes the files of an earlier run. Refuses a folder that contains anything else. */
+export async function emptyFolder(folder: string): Promise<void> {
+  await mkdir(folder, { recursive: true });
+  const names = await readdir(folder);
+  const isOurs = names.length === 0 || names.includes(HISTORY);
+  if (!isOurs || names.some((name) => !OUTPUT_FILES.has(name) && !isTemporaryName(name)))
+    throw new ChaosRefused(`${folder} contains other files: choose a separate folder for chaos runs`);
+  // If that run was just killed, its servers may still be writing.
+  for (const name of names) await rm(join(folder, name), { recursive: true, force: true, maxRetries: 10 });
+  writeWhole(join(folder, HISTORY), '');
+}
