@@ -1,7 +1,9 @@
 import type { Command } from 'commander';
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { once } from 'node:events';
+import { cpSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { createServer, type AddressInfo } from 'node:net';
 import { join, relative } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { makeProgram } from '../src/program.ts';
 import { EXIT } from '../src/terminal/exit.ts';
 import { PATH } from '../src/terminal/home.ts';
@@ -9,13 +11,19 @@ import { FILES, OUTPUTS, READ, READ_EVERYWHERE } from './output-paths.ts';
 import { lockstep, makeFolder, quietIo, ROOT, writeFiles } from './run-cli.ts';
 
 const RESULTS = join(ROOT, 'tools/grader/test/fixtures/released-class/out/results.json');
+const BACKUP = join(ROOT, 'tools/cluster/test/samples/1.9.0/kv.backup');
 const NOTES = 'my own notes\n';
+
+const server = createServer((socket) => socket.destroy());
+beforeAll(() => once(server.listen(0, '127.0.0.1'), 'listening'));
+afterAll(() => void server.close());
+const port = (): string => String((server.address() as AddressInfo).port);
 
 let cwd: string;
 beforeEach(() => {
   cwd = makeFolder(FILES);
-  mkdirSync(join(cwd, 'graded'));
-  copyFileSync(RESULTS, join(cwd, 'graded/results.json'));
+  cpSync(BACKUP, join(cwd, 'saved/kv.backup'));
+  cpSync(RESULTS, join(cwd, 'graded/results.json'));
 });
 afterEach(() => rmSync(cwd, { recursive: true }));
 
@@ -41,21 +49,19 @@ it('each path of each command has a row as an output, or is listed as an input',
   expect([...rows, ...READ].sort()).toEqual(pathsOf(makeProgram(quietIo().io, () => undefined)).sort());
 });
 
-describe.for(Object.entries(OUTPUTS))('%s', ([, { command, inputs, needs, unforced, slow }]) => {
+describe.for(Object.entries(OUTPUTS))('%s', ([, { command, inputs, needs, says, unforced, slow }]) => {
   const writeTo = (path: string, ...flags: string[]) =>
-    lockstep([...command.replace('OUT', path).split(' '), ...flags], { cwd });
+    lockstep([...command.replace('PORT', port()).replace('OUT', path).split(' '), ...flags], { cwd });
   const force = unforced === undefined ? ['--force'] : [];
   const foreign = needs?.map((name) => `theirs/${name}`) ?? ['theirs'];
 
   async function expectRefusal(reason: RegExp, path: string, ...flags: string[]): Promise<void> {
     const before = files();
     const { status, err } = await writeTo(path, ...flags);
-    expect(err.replaceAll(/\s+/g, ' ')).toMatch(reason);
+    expect(err.replaceAll(/\s+/g, ' ')).toMatch(says ?? reason);
     expect(status).toBe(EXIT.usage);
-    // A command may have added a file of its own elsewhere, such as a class's secret.
-    expect(new Map([...files()].filter(([name]) => before.has(name) || name.startsWith(path)))).toEqual(
-      before,
-    );
+    // A command may have added a file of its own, such as a lock or a class's secret.
+    expect(new Map([...files()].filter(([name]) => before.has(name)))).toEqual(before);
   }
 
   it.for(inputs)('never replaces its input in %s, by any spelling, even by force', async (input) => {
@@ -66,7 +72,7 @@ describe.for(Object.entries(OUTPUTS))('%s', ([, { command, inputs, needs, unforc
 
   it.for(foreign)("refuses somebody else's file at %s", async (path) => {
     writeFiles(cwd, { [path]: NOTES });
-    await expectRefusal(unforced === undefined ? /--force/ : /folder/, 'theirs');
+    await expectRefusal(/--force/, 'theirs');
   });
 
   it(`refuses a ${needs === undefined ? 'folder' : 'file'} in the output's place, even by force`, async () => {

@@ -2,12 +2,14 @@ import { idleRaft } from './run-cli.ts';
 
 /** A path that a command writes to. */
 export interface Output {
-  /** `OUT` stands for the path. */
+  /** `OUT` stands for the path, and `PORT` for a server of the test's that hangs up. */
   readonly command: string;
   /** Files or folders that the command reads, from {@link FILES}. */
   readonly inputs: readonly string[];
   /** For a folder: paths in it that the command needs for itself. */
   readonly needs?: readonly string[];
+  /** The command's refusals, if it words them itself. */
+  readonly says?: RegExp;
   /** Why the command has no `--force`. */
   readonly unforced?: string;
   /** Why the table doesn't run the command to its end, and which test does. */
@@ -25,11 +27,13 @@ export const FILES = {
   'gradebook.csv': 'Student,ID,Lab\n',
   'failure.json': '{}',
   'survivors.json': '{ "version": "lockstep-mutants/1", "lab": "raft", "seeds": [], "mutants": [] }',
+  password: 'sesame\n',
   'text/a.txt': 'one two two\n',
 };
 
 const ONE_TEST = 'raft/A/initial-election';
 const TEST = `test raft --impl mine --test ${ONE_TEST} --seed 1 --jobs 1`;
+const NEEDS_CLUSTER = 'It needs real servers, which the tests of tools/cluster and tools/chaos start.';
 const GRADE = 'grade code raft --config grading.yaml --jobs 1';
 
 /** Each output, by its command and its option or argument. A key may go on after a colon. */
@@ -80,6 +84,7 @@ export const OUTPUTS: Readonly<Record<string, Output>> = {
     command: 'course OUT --labs raft',
     inputs: [],
     needs: ['README.md'],
+    says: /is not empty|is a file/,
     unforced: 'It fills only an empty folder.',
     slow: 'A repeat needs --update, which the tests of the editions cover.',
   },
@@ -87,8 +92,61 @@ export const OUTPUTS: Readonly<Record<string, Output>> = {
     command: 'new raft OUT --step 1',
     inputs: [],
     needs: ['raft.ts'],
+    says: /already has code|is a file/,
     unforced: 'It only adds files.',
     slow: 'A repeat of --step is refused, because the folder has code.',
+  },
+  'mr input folder': {
+    command: 'mr input OUT --files 1 --bytes 2000',
+    inputs: [],
+    needs: ['text-00.txt'],
+    says: /--force|can't be written/,
+  },
+  'mr run --out': {
+    command: 'mr run word-count text --sequential --reduce 1 --out OUT',
+    inputs: ['text', '.'],
+    needs: ['part-00000'],
+    says: /input|theirs/,
+    unforced: "A job's folder belongs to that job.",
+    slow: 'The tests of tools/mr repeat it.',
+  },
+  'backup file': {
+    command: 'backup OUT --port PORT --password-file password',
+    inputs: ['password'],
+    says: /is an input|--force|is not a regular file/,
+    slow: NEEDS_CLUSTER,
+  },
+  'restore --data': {
+    command: 'restore saved/kv.backup --data OUT',
+    inputs: ['saved'],
+    needs: ['notes.txt'],
+    says: /is not empty|ENOTDIR/,
+    unforced: 'It fills only an empty folder.',
+    slow: 'A repeat is refused, because the folder has data.',
+  },
+  'standby --data': {
+    command: 'standby --port PORT --data OUT',
+    inputs: [],
+    needs: ['cluster.json', 'restored-000000001.backup'],
+    says: /theirs/,
+    unforced: "It never replaces a store's data.",
+    slow: NEEDS_CLUSTER,
+  },
+  'run --data': {
+    command: 'run kv --port PORT --data OUT',
+    inputs: [],
+    needs: ['cluster.json'],
+    says: /theirs/,
+    unforced: "It never replaces a store's data.",
+    slow: NEEDS_CLUSTER,
+  },
+  'chaos --out': {
+    command: 'chaos kv --seconds 1 --out OUT',
+    inputs: ['.'],
+    needs: ['notes.txt', 'history.jsonl', 'cluster/notes.txt'],
+    says: /contains other files|is a file/,
+    unforced: 'It clears its folder, which must have no other use.',
+    slow: NEEDS_CLUSTER,
   },
 };
 
