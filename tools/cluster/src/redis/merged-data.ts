@@ -8,6 +8,7 @@ import { MergedKey, type MergingServer } from './merged-key.ts';
 import { OK, RedisError, Status } from './reply.ts';
 import type { Reply } from './reply.ts';
 import type { Request } from './request-reader.ts';
+import { inSteps } from './steps.ts';
 import { toError } from './store.ts';
 import type { SentCommand, Store, StoreCommand } from './store.ts';
 import { readInteger } from './string-commands.ts';
@@ -75,12 +76,8 @@ export class MergedData implements Store<MergedCommand> {
   }
 
   run(commands: readonly SentCommand<MergedCommand>[]): Promise<Reply>[] {
-    let before: Promise<unknown> = Promise.resolve();
-    return commands.map((sent) => {
-      const answer = before.then(() => this.#answer(sent));
-      before = answer;
-      return answer;
-    });
+    const steps = commands.map((sent) => ({ commands: [sent] }));
+    return inSteps(steps, (step) => step.commands.map((sent) => this.#answer(sent)));
   }
 
   async #answer({ command, args }: SentCommand<MergedCommand>): Promise<Reply> {
