@@ -26,8 +26,8 @@ export interface CopiesOutcome {
 }
 
 /**
- * Rolls back and clones a store's folders until time is up or a promise is broken. The scenes take turns, so a short run
- * has each kind. They and the refusals are logged in `faults.txt`.
+ * Rolls back and clones a store's folders until time is up or a promise is broken. The scenes take turns, so a short
+ * run has each kind. They and the refusals are logged in `faults.txt`.
  *
  * @throws `ChaosRefused` if the folder contains other files.
  */

@@ -78,7 +78,7 @@ export class Scenes implements AsyncDisposable {
     await this.#followers.takeOver();
   }
 
-  /** The store can't notice that all its folders are old. It must have exactly the old keys, and the followers object. */
+  /** The store can't notice that all its folders are old. It must have the old keys, and the followers must refuse. */
   async #rollBackAll(): Promise<void> {
     const old = this.#contents.clone();
     await this.#whileStopped(() => copyFolder(this.#data, this.#copy));
@@ -137,7 +137,7 @@ export class Scenes implements AsyncDisposable {
     await this.#tryFolder(id, join(this.#data, other));
   }
 
-  /** With a foreign folder, the store must keep its acknowledged writes, or stop with a reason. It's undone afterwards. */
+  /** Runs a copy of the store with one foreign folder. It must keep its acknowledged writes, or stop with a reason. */
   async #tryFolder(id: NodeId, foreign: string): Promise<void> {
     const data = join(this.#options.folder, 'mixed');
     await this.#whileStopped(async () => {

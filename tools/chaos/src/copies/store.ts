@@ -35,6 +35,7 @@ const LOOK_EVERY_MS = 100;
 /** Replaces a folder with a copy of another, as `cp -a` would. Sockets can't be copied. */
 export function copyFolder(from: string, to: string): void {
   rmSync(to, { recursive: true, force: true });
+  // oxlint-disable-next-line house/whole-writes -- a user's plain copy, and the next run deletes it
   cpSync(from, to, { recursive: true, filter: (path) => !lstatSync(path).isSocket() });
 }
 

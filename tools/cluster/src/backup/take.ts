@@ -183,6 +183,6 @@ function demandSuccessor(file: string, earlier: BackupHeader, offer: BackupOffer
   if (lineage === 'foreign') throw new RefusedOutput(`${file} is a backup of another cluster. ${OR_FORCE}`);
   if (lineage === 'forked')
     throw new RefusedOutput(
-      `${file} may have writes that this cluster lacks, because the cluster runs on an old copy of its folder. ${OR_FORCE}`,
+      `${file} may have writes that this cluster lacks, because it runs on an old copy of its folder. ${OR_FORCE}`,
     );
 }

@@ -10,7 +10,7 @@ import type { Roster } from './roster.ts';
  * One counter for all peers wouldn't do: while a witness is down, an old copy could count past the mark that it knows.
  *
  * Two clones of a cluster can count to the same marks with different logs. So each mark also has a random tag, and
- * servers whose tags don't fit treat each other as down. Either side may have acknowledged writes, so no disk is dropped.
+ * servers whose tags don't fit treat each other as down. Either side may have acknowledged writes, so both disks stay.
  */
 
 const RAISE_EVERY_MS = 200;

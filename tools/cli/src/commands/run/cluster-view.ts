@@ -159,7 +159,7 @@ function describeRecovery(io: Io, id: string, recovery: Recovery): string {
     case 'forked':
       return said(
         io,
-        `${id} treats ${servers} as down, because their folders come from different copies of the cluster: move the wrong folder away`,
+        `${id} treats ${servers} as down, because they come from different clones: move the wrong folder away`,
       );
     case 'majority':
       return [
