@@ -93,6 +93,17 @@ export type {
   ShardWrite,
   TransactionOutcome,
 } from './shardkv.ts';
+export { RESHARD_CONTRACT } from './reshard.ts';
+export type {
+  ReshardClerkFactory,
+  ReshardController,
+  ReshardControllerFactory,
+  ReshardDeps,
+  ReshardImplementation,
+  ReshardPlace,
+  ReshardServerFactory,
+  VersionedClerk,
+} from './reshard.ts';
 export { CLOCK_SKEW_MS, PRIMARY_BACKUP_CONTRACT } from './primary-backup.ts';
 export type {
   DiskCompletion,
