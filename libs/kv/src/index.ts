@@ -6,6 +6,10 @@ import { createServer } from './server.ts';
 
 export { createClerk, createLock, createServer };
 
+// Each shard of libs/reshard is one of these state machines.
+export { KvMachine } from './machine.ts';
+export type { Outcome, Read } from './messages.ts';
+
 /** The version of the contract that this library implements. */
 export const contract = KV_CONTRACT;
 
