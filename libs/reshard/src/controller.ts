@@ -2,7 +2,7 @@ import { SHARDS } from '@lockstep/api';
 import type { NodeId, ReshardController, ReshardControllerFactory, ShardConfiguration } from '@lockstep/api';
 import { Groups, ownerOf } from './groups.ts';
 import type { Request } from './groups.ts';
-import type { Frozen, Gone, Move } from './messages.ts';
+import type { Frozen, Over, Move } from './messages.ts';
 import { PlanStore } from './plan.ts';
 import type { Plan } from './plan.ts';
 
@@ -14,7 +14,7 @@ export const createController: ReshardControllerFactory = (host, deps) =>
  * A change has three steps:
  *
  * 1. Store the new configuration as the plan's `next`. Of several rivals, only one succeeds.
- * 2. Freeze, install and delete each shard that moves.
+ * 2. Freeze, install and delete each shard that moves. The shards don't wait for each other.
  * 3. Make `next` the current configuration.
  *
  * Steps 2 and 3 depend only on the plan, and are safe to repeat. So any controller may run them, even while others do.
@@ -54,43 +54,38 @@ class Controller implements ReshardController {
 
   async #finish({ current, next }: Plan): Promise<void> {
     if (next === undefined) return;
-    for (let shard = 0; shard < SHARDS; shard++) {
-      if (current.shards[shard] === next.shards[shard]) continue;
-      const move = { shard, number: next.number };
-      const result = await this.#move(move, ownerOf(current, shard), ownerOf(next, shard));
-      if (result === 'superseded') return;
-    }
+    const { number } = next;
+    const moving = [...next.shards.keys()].filter((shard) => current.shards[shard] !== next.shards[shard]);
+    await Promise.all(
+      moving.map((shard) => this.#move({ shard, number }, ownerOf(current, shard), ownerOf(next, shard))),
+    );
     // A successor may have finished this change and gone on to others.
-    await this.#plans.update((plan) => (plan.current.number < next.number ? { current: next } : undefined));
+    await this.#plans.update((plan) => (plan.current.number < number ? { current: next } : undefined));
   }
 
-  async #move(move: Move, from: readonly NodeId[], to: readonly NodeId[]): Promise<'moved' | 'superseded'> {
-    const frozen = await this.#call<Frozen | Gone>(move, from, (server, options) =>
+  /** Resolves once the shard has moved, whichever controller moved it. */
+  async #move(move: Move, from: readonly NodeId[], to: readonly NodeId[]): Promise<void> {
+    const frozen = await this.#step<Frozen | Over>(move, from, (server, options) =>
       server.freeze(move, options),
     );
-    if (frozen === 'superseded') return frozen;
-    // The old owner deletes a shard only after the install, so another controller has done all three steps.
-    if (frozen.kind === 'gone') return 'moved';
-
+    if (frozen.kind === 'over') return;
     const install = { ...move, data: frozen.data };
-    const installed = await this.#call(move, to, (server, options) => server.install(install, options));
-    if (installed === 'superseded') return installed;
-
-    const deleted = await this.#call(move, from, (server, options) => server.delete(move, options));
-    return deleted === 'superseded' ? deleted : 'moved';
+    const installed = await this.#step(move, to, (server, options) => server.install(install, options));
+    if (installed.kind === 'over') return;
+    await this.#step(move, from, (server, options) => server.delete(move, options));
   }
 
-  /** Retries a step until the group replies, or until another controller has completed the whole change. */
-  async #call<Reply extends { readonly kind: string }>(
+  /** Retries until the group replies. If the whole change is complete, it stops, because the group may have left. */
+  async #step<Reply extends { readonly kind: string }>(
     { number }: Move,
     servers: readonly NodeId[],
     request: Request<Reply>,
-  ): Promise<Reply | 'superseded'> {
+  ): Promise<Reply | Over> {
     for (;;) {
       const reply = await this.#groups.ask(servers, request);
       if (reply !== undefined) return reply;
       const current = await this.query();
-      if (current.number >= number) return 'superseded';
+      if (current.number >= number) return { kind: 'over' };
       await this.#groups.pause();
     }
   }

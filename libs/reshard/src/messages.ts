@@ -5,7 +5,7 @@ import type { NotLeader } from '@lockstep/rsm';
 export interface GroupRpc {
   get(args: { readonly key: string }): Promise<Read | WrongGroup | NotLeader>;
   putIf(args: PutIf): Promise<Outcome | WrongGroup | NotLeader>;
-  freeze(args: Move): Promise<Frozen | Gone | NotLeader>;
+  freeze(args: Move): Promise<Frozen | Over | NotLeader>;
   install(args: Install): Promise<Done | NotLeader>;
   delete(args: Move): Promise<Done | NotLeader>;
 }
@@ -48,9 +48,9 @@ export interface Frozen {
   readonly data: unknown;
 }
 
-/** The move is over, so the group has nothing to hand out for it. */
-export interface Gone {
-  readonly kind: 'gone';
+/** Another controller has already finished the move. */
+export interface Over {
+  readonly kind: 'over';
 }
 
 /** The step has taken effect, either now or earlier. */
