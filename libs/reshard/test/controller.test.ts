@@ -56,14 +56,18 @@ describe('a controller', () => {
     expect(await controller.query()).toEqual(join);
   });
 
-  it("finishes a rival's change instead of its own", async () => {
-    const { cluster, controller } = await start();
-    const resume = await stopBefore(2, cluster, configuration(2, { [x]: 3 }));
-    await stopBefore(3, cluster, join);
-    await resume();
-    expect(await controller.query()).toEqual(join);
-    expect(cluster.serving('x')).toEqual(['n2']);
-  });
+  it.each(['known', 'unknown'])(
+    "finishes a rival's change if its own write fails, with the outcome %s",
+    async (outcome) => {
+      const { cluster, controller } = await start();
+      cluster.losesOutcomes = outcome === 'unknown';
+      const resume = await stopBefore(2, cluster, configuration(2, { [x]: 3 }));
+      await stopBefore(3, cluster, join);
+      await resume();
+      expect(await controller.query()).toEqual(join);
+      expect(cluster.serving('x')).toEqual(['n2']);
+    },
+  );
 
   it('stops waiting for a group once a successor has completed the change', async () => {
     const { cluster, controller } = await start();
