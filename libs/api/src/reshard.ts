@@ -10,7 +10,8 @@ export const RESHARD_CONTRACT = 'reshard/1';
 /**
  * The default export of `reshard.ts`. It provides a sharded store whose controller moves the shards: the groups'
  * servers, the store's client (the clerk), and the controller. All three share one scope, and the calls between them
- * are up to you. Any message may be lost, duplicated, or delayed for any length of time.
+ * are up to you. Any message may be lost, duplicated, or delayed for any length of time. Once the faults have ended,
+ * and each group has a majority, every call of a clerk or a controller must return within 20 seconds.
  */
 export interface ReshardImplementation {
   readonly server: ReshardServerFactory;
@@ -63,7 +64,8 @@ export interface ReshardPlace {
  * - At most one group serves a shard at any time. A shard never loses data as long as the disks of its owner survive,
  *   no matter how many servers crash and restart.
  * - A request from a controller that has fallen behind does no harm, however late it arrives.
- * - Shards that don't move are served throughout a change, and their operations don't wait for it.
+ * - Shards that don't move are served throughout a change, and their operations don't wait for it. On a reliable
+ *   network, such a `get` may take 50 ms on average.
  * - Once a change is complete, the old owners must delete the shards that have moved, without any further request. A
  *   group may keep a constant number of bytes per shard. The data may remain in Raft's last snapshot until the next
  *   snapshot is due.
@@ -102,7 +104,8 @@ export type ReshardControllerFactory = (host: Host, deps: ReshardDeps) => Reshar
  * unless it was in configuration 1.
  *
  * Any number of controllers may run at once. A controller's first call is `initialize`, `recover` or `query`. It gets
- * a `changeTo` only after `initialize` or `recover` has resolved, and only one at a time.
+ * a `changeTo` only after `initialize` or `recover` has resolved, and only one at a time. Once another controller has
+ * called `recover`, it may count itself as a loser; see {@link ReshardController.changeTo}.
  */
 export interface ReshardController {
   /**
@@ -120,7 +123,7 @@ export interface ReshardController {
    * higher than that of a configuration that `query` has returned.
    *
    * Without a rival, this resolves once the change is complete, and not before. It waits for a group that is down,
-   * and must finish within two seconds once that group is back.
+   * and must finish within two seconds once that group is back, if the network is reliable.
    *
    * Rivals may propose different configurations with the same number. Only one of those may move any shard or become
    * current. The losers resolve too, and don't have to wait for the winner. If a successor has completed the change,

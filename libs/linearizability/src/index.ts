@@ -50,6 +50,7 @@ export { queue } from './models/queue.ts';
 export { casRegister, register, startingAt } from './models/register.ts';
 export { set } from './models/set.ts';
 export { versionedKv } from './models/versioned.ts';
+export { conditionalStore } from './models/conditional-store.ts';
 export { store } from './models/store.ts';
 export { transactions } from './models/transactions.ts';
 export type {

@@ -34,10 +34,11 @@ const LAYERS = [
   { from: 'libs/linearizability', to: ['libs/api', 'libs/sentences'], inTests: [] },
   { from: 'libs/host', to: ['libs/api'], inTests: [HARNESS] },
   { from: 'libs/(?:kv|shardkv)', to: ['libs/api', 'libs/rsm'], inTests: [HARNESS] },
+  { from: 'libs/reshard', to: ['libs/api', 'libs/kv', 'libs/rsm'], inTests: [HARNESS] },
   { from: 'libs/(?:paxos|zab)', to: ['libs/api', 'libs/consensus'], inTests: [HARNESS] },
   { from: 'libs/consensus', to: ['libs/api', 'libs/raft'], inTests: [HARNESS] },
   {
-    from: 'libs/(?!(?:api|sentences|files|linearizability|host|kv|shardkv|consensus|paxos|zab)/)[^/]+',
+    from: 'libs/(?!(?:api|sentences|files|linearizability|host|kv|shardkv|reshard|consensus|paxos|zab)/)[^/]+',
     to: ['libs/api'],
     inTests: [HARNESS],
   },

@@ -3,7 +3,7 @@ import { StoreRun, type FailedRun } from '@lockstep/test-harness/explain';
 import { expect, it } from 'vitest';
 import { rejectedRetry, twoLeaders } from '../src/labs/kv/explain.ts';
 import { freshRun } from '../src/labs/kv/run.ts';
-import { groupOf } from '../src/labs/shardkv/names.ts';
+import { groupOf } from '@lockstep/lab-reshard/names';
 
 /** A run with only the fields that these explainers read. */
 function failed(...facts: object[]): FailedRun {

@@ -44,7 +44,8 @@ export class RecordedClerk implements KvClerk {
   }
 }
 
-function readVersion(answer: unknown, operation: string): number {
+/** Validates the result of a write. */
+export function readVersion(answer: unknown, operation: string): number {
   if (Number.isSafeInteger(answer) && (answer as number) >= 1) return answer as number;
   throw refused(
     say('contract/version', {

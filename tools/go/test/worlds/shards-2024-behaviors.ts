@@ -1,6 +1,6 @@
 /* What MIT's handout allows in the sharded store up to 2024. In the example, the old owner sends the shard. */
 import type { Behaviors } from '@lockstep/test-harness/suite';
-import { groupOf } from '../../src/labs/shardkv/names.ts';
+import { groupOf } from '@lockstep/lab-reshard/names';
 import { SHARDS } from './shards-behaviors.ts';
 import {
   accepted,

@@ -1,6 +1,6 @@
 /* What MIT's handout allows in the sharded store from 2025. */
 import type { Behaviors } from '@lockstep/test-harness/suite';
-import { groupOf } from '../../src/labs/shardkv/names.ts';
+import { groupOf } from '@lockstep/lab-reshard/names';
 import { accepted, calls, field, hasRestartedSince, REPLICAS, snapshotRestarts } from './shared.ts';
 import type { Call, Run } from './shared.ts';
 

@@ -9,23 +9,12 @@ export const GO_SHARDS: Translation<typeof ENGLISH> = {
   'not implemented/handlers': '{servers、} 上的处理函数没有填写回复，与框架代码相同',
   'not implemented/groups': '各组的处理函数没有填写回复，与框架代码相同',
   'not implemented/package': '有控制器，但没有能通过编译的 shardkv 包',
-  'progress/call': '{node} 上的 {operation} 过了 {seconds} s 仍未返回',
-  'progress/constructor': '启动 {node} 的函数过了 {seconds} s 仍未返回',
-  'leader election/none': '{seconds} s 内，{servers、} 中没有一台成为领导者',
-  'only the owner serves/down':
-    '在配置 {number} 中，{operation} 要由组 {gid} 处理。该组已全部停机，调用却返回了。',
   'only the owner serves/misled':
     '组 {gid} 处理了 {operation}，但这个分片属于组 {owner}。应当回复 ErrWrongGroup。',
   'snapshot kept/never': '在 {writes} 次写入期间，{node} 保存的不同快照不到两个，maxraftstate 是 {max}',
   'snapshot kept/erased': '{node} 保存了快照，随后又把它清除了。每次调用 Save 都要传入当前的快照。',
-  'snapshot size/moved shards': '组 {gid} 的一半数据已经迁出，但它的快照大小仍是原来的 {percent}%',
   'Put gives up/ErrMaybe':
     '{node} 上的 {operation} 返回了 ErrMaybe，但这个键的版本仍是 {found}。请向分片的新负责组重试，否则 MIT 的检查器可能判错。',
-  'speed/Get': '在没有迁移的分片上，一次 Get 平均用了 {ms} ms，上限是 {limit} ms。',
-  'configurations/nil': 'InitConfig 已经返回，Query() 却返回了 nil',
-  'configurations/number': '{operation} 返回了 {found}，而不是先前的 Query 已经返回过的配置 {number}。',
-  'configurations/two contents':
-    '{operation} 返回了 {found}，但先前的 Query 返回的是 {earlier}。同一个编号必须始终对应同一个配置。',
   'configurations/wrong': '{change} 之后，Query(-1) 返回了 {found}。{complaint}',
   'concurrent changes': '所有并发变更',
   'expected groups': '应当有的组是 [{gids }]，且各组的服务器要与加入时一致。',
@@ -39,18 +28,6 @@ export const GO_SHARDS: Translation<typeof ENGLISH> = {
   unbalanced: '一个组有 {most} 个分片，另一个组有 {fewest} 个。两者最多只能相差一个。',
   'configurations/needless moves':
     '一次变更迁移了 {moved} 个分片，其实 {fewest} 个就够了：{before} 变成了 {after}。',
-  'configurations/unexpected': '{method} 返回之后，Query() 返回了 {found}。应为：{expected / }。',
-  'configurations/too early':
-    '组 {gid} 还在停机，ChangeConfigTo({config}) 就返回了。它必须一直重试到分片迁移完毕。',
   returns: '从 {method} 返回',
-  destroyed: '组 {gid} 已经离开。测试关闭它，并清空它的磁盘。',
-  delayed: '测试延迟了 {node} 这次变更的第 {number} 次调用（发给 {to} 的 {method}）及其后的所有调用。',
-  'delayed move': '测试延迟了 {node} 发出的 {method} 及其后的所有调用。',
   'delayed handovers': '测试延迟了组与组之间的部分 RPC。',
-  resumes: '{node} 被延迟的调用现在发出。',
-  owners: '{key} 在分片 {shard} 中。它最近的归属：{owners，}。',
-  owner: '从配置 {number} 起属于组 {gid}',
-  'never moved': '没有任何服务器或控制器发出过能迁移分片的调用。',
-  rebooted: '{servers、} 重启了。',
-  'came late': '一个迟到的 {method} 到达组 {gid}，该组此前已见过这个分片的 Num {number}。',
 };

@@ -53,6 +53,8 @@ import { RAFT_EXPLAIN } from './raft-explain.ts';
 import { RAFT_PICTURE } from './raft-picture.ts';
 import report from './report.json';
 import { REFUSALS } from './refused.ts';
+import { RESHARD } from './reshard.ts';
+import { RESHARD_EXPLAIN } from './reshard-explain.ts';
 import { RUNNER } from './runner.ts';
 import sentences from './sentences.json';
 import { SHARDKV } from './shardkv.ts';
@@ -89,6 +91,8 @@ const TABLES = {
   raft: RAFT,
   'raft-explain': RAFT_EXPLAIN,
   refused: REFUSALS,
+  reshard: RESHARD,
+  'reshard-explain': RESHARD_EXPLAIN,
   runner: RUNNER,
   shardkv: SHARDKV,
   store: STORE,

@@ -1,5 +1,8 @@
 /* The run child's side. Only the lab's name remains, because the sharded stores in Go have their own tests. */
 import type { KvSeen } from '@lockstep/lab-kv/seen';
+import type { Driver } from '@lockstep/lab-reshard/driver';
+import { CONFIGURATIONS, groupOf, serversOf } from '@lockstep/lab-reshard/names';
+import { machinesOf } from '@lockstep/lab-reshard/settings';
 import type { FailedRun } from '@lockstep/test-harness/explain';
 import { labrpc } from '@lockstep/test-harness/faults';
 import { exactlyOnce, type AppendEvent } from '@lockstep/test-harness/judges';
@@ -21,13 +24,12 @@ import { rejectedRetry, twoLeaders } from '../kv/explain.ts';
 import { linearizability } from '../kv/history.ts';
 import { rejections } from '../kv/remarks.ts';
 import { Client } from './client.ts';
-import { Cluster, type Driver } from './cluster.ts';
-import { explainShards, findUnbegun } from './explain.ts';
-import { CONFIGURATIONS, groupOf, serversOf } from './names.ts';
-import { freshShardRun, type Settings } from './run.ts';
+import { GoCluster } from './cluster.ts';
+import { explainInYear, findUnbegun } from './explain.ts';
+import { freshShardRun } from './run.ts';
 import { Server } from './server.ts';
 import { infoOf, PARTS } from './suite/index.ts';
-import type { ShardTest } from './suite/test.ts';
+import type { GoTest } from './suite/test.ts';
 import { broken } from './words.ts';
 
 /** Each call has its own deadline. This only ends a test in which all calls are very slow. */
@@ -37,8 +39,8 @@ const LIMIT_MS = 600_000;
 let run = freshShardRun([]);
 
 /** Adapts the lab. */
-export function adapt(lab: Lab): Lab<Driver, Cluster> {
-  const adapted: Lab<Driver, Cluster> = {
+export function adapt(lab: Lab): Lab<Driver, GoCluster> {
+  const adapted: Lab<Driver, GoCluster> = {
     ...identityOf(lab),
     waitsForHandlers: true,
     traceHints: { vocabulary, unbegun: (world) => findUnbegun(run, world.nodes) },
@@ -47,17 +49,11 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
       (failed: FailedRun) => twoLeaders(failed, groupOf),
       () => run.shared.warnings.explain(),
       (failed: FailedRun) => rejectedRetry({ ...failed, servers: [...run.nodes.values()] }, run),
-      (failed: FailedRun) => explainShards(failed, run),
+      (failed: FailedRun) => explainInYear(failed, run),
       stuckHandler,
     ],
     serverName: (index) => serversOf(CONFIGURATIONS)[index] ?? '',
-    extraNodes({ settings = {} }) {
-      const { gids = [], clients = ['admin', 'c1'] }: Settings = settings;
-      return [
-        ...gids.flatMap(serversOf).map((node) => ({ id: node, role: 'server' })),
-        ...clients.map((node) => ({ id: node, role: 'client' })),
-      ];
-    },
+    extraNodes: ({ settings }) => machinesOf(settings),
     judges(world) {
       run = freshShardRun(world.nodes);
       const appends = world.settings['overwrites'] === true ? [] : [exactlyOnce(appendEventOf)];
@@ -70,7 +66,7 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
       const own = { ...context, exports: { program } };
       return context.role === 'client' ? new Client(own, run) : new Server(own, run);
     },
-    script: (world) => new Cluster(world, run),
+    script: (world) => new GoCluster(world, run),
   };
   return withDoubts(
     withOwnFiles(withRaceJudge(namingPauses(namingBlanks(adapted))), (test) =>
@@ -79,7 +75,7 @@ export function adapt(lab: Lab): Lab<Driver, Cluster> {
   );
 }
 
-function adaptTest(test: ShardTest, servers: number): Test<Cluster> {
+function adaptTest(test: GoTest, servers: number): Test<GoCluster> {
   const { gids, clients, clerks, hasSnapshots, isTimed, overwrites, run: script } = test;
   return {
     ...infoOf(test, servers),
@@ -98,7 +94,7 @@ function adaptTest(test: ShardTest, servers: number): Test<Cluster> {
           tests.includes(test.id),
         );
         const options = { isCourseTest: () => isCounterpart };
-        await withKill(world, run, (own) => script(new Cluster(own, run)), options).catch(
+        await withKill(world, run, (own) => script(new GoCluster(own, run)), options).catch(
           (error: unknown) => {
             // A kvsrv never sends an RPC, so it must not be taken for a silent Raft.
             throw diagnosed(error, overriding(world, { servers: world.nodes }), run);

@@ -1,56 +1,57 @@
+import type { Pending } from '@lockstep/lab-reshard/cluster';
+import { gidsOf, groupsOf, shardsOf, type Config } from '@lockstep/lab-reshard/config';
+import { CONFIGURATIONS } from '@lockstep/lab-reshard/names';
+import { RESHARD } from '@lockstep/lab-reshard/words';
 import type { Sentence } from '@lockstep/sentences';
-import { describeRequest, type Caller, type Request } from './client.ts';
-import type { Cluster, Pending } from './cluster.ts';
-import { gidsOf, groupsOf, shardsOf, showConfig, type Config } from './config.ts';
-import { CONFIGURATIONS } from './names.ts';
+import { describeAdministration, type Administration, type GoCaller } from './client.ts';
+import type { GoCluster } from './cluster.ts';
+import { namedGroups, showConfig } from './config.ts';
 import { broken, say } from './words.ts';
 
-/** What the tests of both stores do with a controller. */
-export class Querier {
-  readonly cluster: Cluster;
-  readonly caller: Caller;
+/** A clerk of the controller up to 2024. It checks each change, so no other clerk may make changes at the same time. */
+export class Administrator {
+  readonly cluster: GoCluster;
+  readonly caller: GoCaller;
+  /** The result of the latest change. */
+  config: Config = { number: 0, shards: [], groups: {} };
 
-  constructor(cluster: Cluster, node = 'admin', source = CONFIGURATIONS) {
+  constructor(cluster: GoCluster, node = 'admin', source = CONFIGURATIONS) {
     this.cluster = cluster;
     this.caller = cluster.caller(node, source);
   }
 
   /** Begins a call. */
-  begin(request: Request): Promise<Pending<Config | null>> {
-    return this.cluster.begin(this.caller.node, describeRequest(request), (client) =>
-      client.administer(this.caller, request),
+  begin(request: Administration): Promise<Pending<Config | null>> {
+    const { cluster, caller } = this;
+    return cluster.begin(caller.node, describeAdministration(request), () =>
+      cluster.client(caller.node).administer(caller, request),
     );
   }
 
   /** Makes a call, without checking its effect. */
-  async call(request: Request): Promise<Config | null> {
+  async call(request: Administration): Promise<Config | null> {
     return this.cluster.end(await this.begin(request));
   }
 
   /** Returns a configuration, by default the latest. Checks that each number has one content, and that none is lost. */
   async query(number = -1): Promise<Config> {
     const { world, run } = this.cluster;
-    const request: Request = { Method: 'Query', ...(run.year.hasVersions ? {} : { Num: number }) };
-    const operation = describeRequest(request);
+    const request = { Method: 'Query', Num: number } as const;
+    const operation = describeAdministration(request);
     const latest = Math.max(0, ...run.configs.keys());
-    const config = (await this.call(request)) ?? world.fail(broken('configurations/nil', {}));
-    const [found, earlier] = [showConfig(config), showConfig(run.configs.get(config.Num) ?? config)];
+    const config =
+      (await this.call(request)) ?? world.fail(RESHARD.broken('configurations/none', { operation }));
     const isPast = number >= 0 && number <= latest;
-    if (isPast ? config.Num !== number : config.Num < latest)
-      world.fail(broken('configurations/number', { operation, found, number: isPast ? number : latest }));
-    if (found !== earlier) world.fail(broken('configurations/two contents', { operation, found, earlier }));
-    run.configs.set(config.Num, config);
+    if (isPast ? config.number !== number : config.number < latest) {
+      const values = { operation, found: showConfig(config), number: isPast ? number : latest };
+      world.fail(RESHARD.broken('configurations/number', values));
+    }
+    this.cluster.remember(config, operation);
     return config;
   }
-}
-
-/** A clerk of the controller up to 2024. It checks each change, so no other clerk may make changes at the same time. */
-export class Administrator extends Querier {
-  /** The result of the latest change. */
-  config: Config = { Num: 0, Shards: [], Groups: {} };
 
   async join(...gids: readonly number[]): Promise<Config> {
-    await this.call({ Method: 'Join', Groups: groupsOf(gids) });
+    await this.call({ Method: 'Join', Groups: namedGroups(gids) });
     return this.expect(`Join(${gids.join(', ')})`, [...gidsOf(this.config), ...gids]);
   }
 
@@ -65,8 +66,8 @@ export class Administrator extends Querier {
   /** MIT's handout leaves open whether other shards move too. */
   async move(shard: number, gid: number): Promise<Config> {
     await this.call({ Method: 'Move', Shard: shard, Gid: gid });
-    return this.expect(`Move(${shard}, ${gid})`, gidsOf(this.config), ({ Shards }) =>
-      Shards[shard] === gid ? undefined : say('expected owner', { shard, gid }),
+    return this.expect(`Move(${shard}, ${gid})`, gidsOf(this.config), ({ shards }) =>
+      shards[shard] === gid ? undefined : say('expected owner', { shard, gid }),
     );
   }
 
@@ -80,8 +81,8 @@ export class Administrator extends Querier {
     // MIT's tests of the groups take any division of the shards.
     const hasGroups = this.cluster.world.settings['gids'] !== undefined;
     let complaint = complaintAboutOwners(after) ?? (hasGroups ? undefined : complain(after));
-    if (after.Num <= before.Num) complaint = say('expected number', { number: before.Num });
-    if (showConfig(after) !== showConfig({ ...after, Groups: groupsOf(gids) }))
+    if (after.number <= before.number) complaint = say('expected number', { number: before.number });
+    if (showConfig(after) !== showConfig({ ...after, groups: groupsOf(gids) }))
       complaint = say('expected groups', { gids: gids.toSorted((a, b) => a - b) });
     if (complaint === undefined) return (this.config = after);
     this.cluster.checkBegun(this.caller.node);
@@ -94,7 +95,7 @@ export class Administrator extends Querier {
 /** MIT leaves open who has the shards once the last group has left. */
 function complaintAboutOwners(config: Config): Sentence | undefined {
   const gids = gidsOf(config);
-  const shard = config.Shards.findIndex((gid) => !gids.includes(gid));
+  const shard = config.shards.findIndex((gid) => !gids.includes(gid));
   return gids.length > 0 && shard >= 0 ? say('no owner', { shard }) : undefined;
 }
 

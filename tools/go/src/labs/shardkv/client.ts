@@ -1,37 +1,46 @@
+import { CallStepper } from '@lockstep/lab-reshard/call-stepper';
+import type { Config } from '@lockstep/lab-reshard/config';
+import { describeRequest } from '@lockstep/lab-reshard/driver';
+import type { Caller, ClientDriver, Notation, Request } from '@lockstep/lab-reshard/driver';
+import { CONFIGURATIONS, groupOf } from '@lockstep/lab-reshard/names';
 import type { StoreInput } from '@lockstep/linearizability';
 import { Recorder, TRACE } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { endRun, NOT_IMPLEMENTED } from '../../run/judging.ts';
 import type { GoServer } from '../../run/server.ts';
 import { GO } from '../../run/words.ts';
-import { checkResult, describe, METHODS, type Outcome, type Result } from '../kv/clerks.ts';
+import { checkResult, describe, describeCall, METHODS, type Outcome, type Result } from '../kv/clerks.ts';
 import { programOn } from '../kv/machines.ts';
 import { watchErrors } from '../kv/remarks.ts';
-import { showConfig, type Config } from './config.ts';
-import { CallStepper } from './call-stepper.ts';
-import { CONFIGURATIONS, groupOf, namesOf } from './names.ts';
+import { fromGo, showConfig, toGo, type GoConfig } from './config.ts';
+import { namesOf } from './names.ts';
 import type { ShardRun } from './run.ts';
 import { say } from './words.ts';
 
-/** A call of a controller or its clerk. See `Request` in guest/shards. */
-export type Request =
-  | { readonly Method: 'Join'; readonly Groups: Config['Groups'] }
+/** A call of the controller's clerk up to 2024. See `Request` in guest/shards. */
+export type Administration =
+  | { readonly Method: 'Join'; readonly Groups: GoConfig['Groups'] }
   | { readonly Method: 'Leave'; readonly Gids: readonly number[] }
   | { readonly Method: 'Move'; readonly Shard: number; readonly Gid: number }
-  | { readonly Method: 'Query'; readonly Num?: number }
-  | { readonly Method: 'InitConfig' | 'ChangeConfigTo'; readonly Config: Config; readonly IsTimed?: true }
-  | { readonly Method: 'InitController' };
+  | { readonly Method: 'Query'; readonly Num: number };
 
-/** One of the solution's clerks or controllers. */
-export interface Caller {
-  readonly node: string;
-  readonly number: number;
-  /** The group that it gets configurations from. */
-  readonly source: number;
-}
+/** A clerk or a controller. Up to 2024, it may get its configurations from another group than the usual one. */
+export type GoCaller = Caller & { readonly source?: number };
+
+/** Calls and values as they look in Go. */
+export const NOTATION: Notation = {
+  methods: {
+    initialize: 'InitConfig',
+    query: 'Query',
+    changeTo: 'ChangeConfigTo',
+    recover: 'InitController',
+  },
+  operation: describeCall,
+  config: showConfig,
+};
 
 /** One boot of a machine with clerks or controllers. */
-export class Client {
+export class Client implements ClientDriver {
   readonly stepper = new CallStepper();
   /** For each group that has replied: true if all fields of all its replies were zero, as in the skeleton. */
   readonly isBlank = new Map<number | undefined, boolean>();
@@ -70,16 +79,34 @@ export class Client {
     return Err === '' ? Version : null;
   }
 
-  /** Calls a controller. Only `Query` has a result. */
-  async administer(caller: Caller, request: Request): Promise<Config | null> {
-    const operation = describeRequest(request);
+  /** Calls a controller from 2025. */
+  control(caller: Caller, request: Request): Promise<Config | null> {
+    const given = 'config' in request && {
+      Config: toGo(request.config),
+      ...(request.isTimed && { IsTimed: true }),
+    };
+    const call = { Method: NOTATION.methods[request.method], ...given };
+    return this.#ask(caller, call, describeRequest(request, NOTATION));
+  }
+
+  /** Calls the controller's clerk up to 2024. */
+  administer(caller: GoCaller, request: Administration): Promise<Config | null> {
+    return this.#ask(caller, request, describeAdministration(request));
+  }
+
+  /** Only `Query` has a result. */
+  async #ask(
+    caller: GoCaller,
+    request: { readonly Method: string },
+    operation: string,
+  ): Promise<Config | null> {
     const before = this.#calls;
     const { observe } = this.#context;
     observe({ kind: 'asked', text: TRACE.say('calls', { operation }) });
     const isFirst = !this.#run.methods.has(request.Method);
     this.#run.methods.add(request.Method);
-    const found = await this.#invoke<Partial<Config> | null>('controller', caller, request);
-    const config = found && { Num: found.Num ?? 0, Shards: found.Shards ?? [], Groups: found.Groups ?? {} };
+    const found = await this.#invoke<Partial<GoConfig> | null>('controller', caller, request);
+    const config = found && fromGo(found);
     // A controller that knows that it has been superseded needs no RPC either.
     const mayBeSilent = config !== null || request.Method === 'InitController' || !isFirst;
     const values = { node: caller.node, operation: request.Method };
@@ -92,7 +119,7 @@ export class Client {
     return config;
   }
 
-  #invoke<T>(kind: string, { number, source }: Caller, request: object): Promise<T> {
+  #invoke<T>(kind: string, { number, source = CONFIGURATIONS }: GoCaller, request: object): Promise<T> {
     this.#go ??= this.#boot();
     return this.#go.invoke(kind, { ...request, Client: number, Controllers: namesOf(source) });
   }
@@ -104,7 +131,7 @@ export class Client {
         this.#calls++;
         if (groupOf(to) !== CONFIGURATIONS) this.groupCalls++;
         const reply = await new Promise((resolve) =>
-          this.stepper.pass({ to, method, args }, () => resolve(send())),
+          this.stepper.pass({ to, method, args, isStoreWrite: method === 'Put' }, () => resolve(send())),
         );
         if (this.isBlank.get(groupOf(to)) !== false) this.isBlank.set(groupOf(to), isZero(reply));
         return reply;
@@ -120,8 +147,7 @@ function isZero(value: unknown): boolean {
 }
 
 /** Formats a request as a call in Go. */
-export function describeRequest(request: Request): string {
+export function describeAdministration(request: Administration): string {
   const { Method, ...given } = request;
-  if ('Config' in request) return `${Method}(${showConfig(request.Config)})`;
   return `${Method}(${('Groups' in request ? Object.keys(request.Groups) : Object.values(given).flat()).join(', ')})`;
 }

@@ -1,154 +1,82 @@
-import type { Lead } from '@lockstep/test-harness/explain';
 import type { NodeId } from '@lockstep/api';
-import type { ScriptWorld } from '@lockstep/test-harness/suite';
-import { advise, NOT_IMPLEMENTED } from '../../run/judging.ts';
+import { Cluster, STALL_MS, type GivenUp } from '@lockstep/lab-reshard/cluster';
+import type { Driver, Snapshot } from '@lockstep/lab-reshard/driver';
+import { CONFIGURATIONS } from '@lockstep/lab-reshard/names';
+import { MAX_LOG_BYTES } from '@lockstep/lab-reshard/settings';
+import type { Workload } from '@lockstep/lab-reshard/workload';
+import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
+import { advise, NOT_IMPLEMENTED, savedOn } from '../../run/judging.ts';
 import { timeLeft } from '../../run/time-limit.ts';
 import { GO } from '../../run/words.ts';
-import type { Caller, Client } from './client.ts';
-import { CONFIGURATIONS, serversOf } from './names.ts';
+import { checkLog } from '../kv/limits.ts';
+import { NOTATION, type Client, type GoCaller } from './client.ts';
+import { keysInYear } from './names.ts';
 import type { ShardRun } from './run.ts';
 import type { Server } from './server.ts';
-import { broken, say } from './words.ts';
+import { broken } from './words.ts';
 
-/** The lab's handle on one boot of a machine. */
-export type Driver = Server | Client;
-
-/** A call of the solution that the test has begun. */
-export interface Pending<Result = unknown> {
-  readonly node: NodeId;
-  readonly operation: string;
-  readonly atMs: number;
-  result?: Result;
-}
-
-/** The lead of a violation that is about one call. */
-export interface Awaited extends Lead, Pick<Pending, 'node' | 'atMs'> {
-  readonly kind: 'awaited';
-}
-
-/** Returns the facts of a violation that point at a call. */
-export function about({ node, atMs }: Pending): { readonly lead: Awaited } {
-  return { lead: { kind: 'awaited', node, atMs } };
-}
-
-/** The least time for a call, and the time for a constructor or an election. */
-const STALL_MS = 30_000;
 /** After this long, we check whether a call waits for the skeleton. During an election, replies may be empty too. */
 const SKELETON_MS = 6000;
+/** With their pauses, this many attempts at a Put take 30 s. */
+const MOST_ATTEMPTS = 25;
 
-/** The machines of a run, as a test controls them. */
-export class Cluster {
-  readonly world: ScriptWorld<Driver>;
-  readonly run: ShardRun;
+/** The machines of a solution in Go, with the verdicts that follow MIT's tester. */
+export class GoCluster extends Cluster {
+  override readonly run: ShardRun;
+  readonly notation = NOTATION;
 
   constructor(world: ScriptWorld<Driver>, run: ShardRun) {
-    this.world = world;
+    super(world, run);
     this.run = run;
   }
 
-  /** Returns the machines of some groups. */
-  servers(...gids: readonly number[]): NodeId[] {
-    return gids.flatMap(serversOf).filter((node) => this.world.nodes.includes(node));
+  override keys(set = 0): string[] {
+    return keysInYear(this.run.year, set);
   }
 
-  /** Starts the servers of these groups that aren't running, and waits for their constructors. */
-  async start(...gids: readonly number[]): Promise<void> {
-    const { world, run } = this;
-    const nodes = this.servers(...gids);
-    for (const node of nodes) {
-      if (!world.isUp(node)) world.restart(node);
-      else if (!run.started.has(node))
-        await world.invoke(node, 'start', (server) => void (server as Server).start());
-    }
-    for (const node of nodes)
-      await world.until(() => this.#server(node)?.isReady, {
-        withinMs: STALL_MS,
-        violation: () =>
-          broken('progress/constructor', { node, seconds: STALL_MS / 1000 }, { kind: 'liveness' }),
-      });
+  override caller(node: NodeId, source = CONFIGURATIONS): GoCaller {
+    return { ...super.caller(node), source };
   }
 
-  /** Crashes all servers of these groups. */
-  stop(...gids: readonly number[]): void {
-    for (const node of this.servers(...gids)) if (this.world.isUp(node)) this.world.crash(node);
-  }
-
-  /** Crashes these groups, and starts them again. */
-  restart(...gids: readonly number[]): Promise<void> {
-    this.stop(...gids);
-    return this.start(...gids);
-  }
-
-  /** Stops a group and erases its disks. */
-  destroy(gid: number): void {
-    this.world.note(say('destroyed', { gid }));
-    this.stop(gid);
-    for (const node of this.servers(gid)) this.run.destroyed.add(node);
-  }
-
-  /** Waits until a group has a leader, and returns the one with the latest term. */
-  leaderOf(gid: number): Promise<NodeId> {
-    const servers = this.servers(gid);
-    const termOf = (node: NodeId): number => this.#server(node)?.status.term ?? 0;
-    return this.world.until(
-      () =>
-        servers.toSorted((a, b) => termOf(b) - termOf(a)).find((node) => this.#server(node)?.status.isLeader),
-      {
-        withinMs: STALL_MS,
-        violation: () =>
-          broken('leader election/none', { servers, seconds: STALL_MS / 1000 }, { kind: 'liveness' }),
-      },
-    );
-  }
-
-  /** Waits until a condition holds, but goes on without it after a while. */
-  async allowTime(ms: number, condition: () => boolean): Promise<void> {
-    const { world } = this;
-    for (const untilMs = world.now + ms; !condition() && world.now < untilMs;) await world.sleep(10);
-  }
-
-  /** Returns a new clerk or controller. The solution's constructor runs at its first call. */
-  caller(node: NodeId, source = CONFIGURATIONS): Caller {
-    return { node, number: ++this.run.clerks, source };
-  }
-
-  /** Returns a client machine that is up. */
-  client(node: NodeId): Client {
+  override client(node: NodeId): Client {
     return this.world.driver(node) as Client;
   }
 
-  /** Begins a call on a client machine. */
-  async begin<Result>(
-    node: NodeId,
-    operation: string,
-    call: (client: Client) => Promise<Result>,
-  ): Promise<Pending<Result>> {
-    const pending: Pending<Result> = { node, operation, atMs: this.world.now };
-    await this.world.invoke(node, operation.replace(/\(.*/, ''), (client) => {
-      void call(client as Client).then((result) => (pending.result = result));
-    });
-    return pending;
+  snapshotOn(node: NodeId): Snapshot {
+    const { snapshot } = savedOn(this.run, node);
+    return { id: snapshot, bytes: snapshot.length };
   }
 
-  /** Waits for the result of a call. */
-  async end<Result>(pending: Pending<Result>, withinMs?: number): Promise<Result> {
-    await this.until(pending, () => false, withinMs);
-    return pending.result as Result;
+  missingSnapshot(node: NodeId, writes: number, hadSnapshot: boolean): Violation {
+    if (hadSnapshot) return broken('snapshot kept/erased', { node }, { kind: 'budget' });
+    return broken('snapshot kept/never', { node, writes, max: MAX_LOG_BYTES }, { kind: 'budget' });
   }
 
-  /** Waits until a call returns or a condition holds. */
-  async until(pending: Pending, condition: () => boolean, withinMs = this.#stallMs()): Promise<void> {
+  /** MIT's model rejects a Put that gives up, but its handout can be read to allow one while the shard moves. */
+  async judgeGivingUp(write: GivenUp, attempt: number): Promise<void> {
     const { world } = this;
-    const { node, operation, atMs } = pending;
-    const fromMs = this.world.now;
-    for (let waitedMs = 0; !('result' in pending) && !condition(); waitedMs = world.now - fromMs) {
-      if (waitedMs > SKELETON_MS) this.checkBegun(node);
-      if (waitedMs > withinMs) {
-        const values = { node, operation, seconds: Math.floor((world.now - atMs) / 1000) };
-        world.fail(broken('progress/call', values, { kind: 'liveness', ...about(pending) }));
-      }
-      await world.sleep(Math.min(1 + Math.floor(waitedMs / 20), 50));
-    }
+    if (attempt === MOST_ATTEMPTS) world.fail(GO.broken('contract/ErrMaybe', write));
+    await this.asAdvice(() => world.fail(broken('Put gives up/ErrMaybe', write, { kind: 'liveness' })));
+  }
+
+  /** In 2026, MIT's tester asks the clerk which server to shut down. */
+  override async checkClerk(load: Workload): Promise<void> {
+    if (!this.run.year.hasProcesses) return;
+    const [key = ''] = load.keys;
+    const clerk = await load.reader(key);
+    await load.put(clerk, key);
+    const leader = await this.end(
+      await this.begin(clerk.node, 'GetClerk(1)', () => this.client(clerk.node).cachedLeader(clerk)),
+    );
+    if (leader === null) return this.world.fail(broken('contract/GetClerk', {}));
+    if (!(leader in this.servers(1))) this.world.fail(broken('contract/Leader', { leader }));
+  }
+
+  /** Checks the size of Raft's state, or that there are no snapshots if `maxraftstate` is -1. */
+  async checkLogs(...gids: readonly number[]): Promise<void> {
+    const { world, run } = this;
+    for (const node of this.servers(...gids))
+      await checkLog(world, run, node, world.settings['hasSnapshots'] === true);
   }
 
   /** Fails as "not implemented" if the servers that a client has called behave like the skeleton. */
@@ -176,12 +104,23 @@ export class Cluster {
     }
   }
 
-  /** Up to 2024, the groups' polls fill the controller's log, so two minutes would take far too long to simulate. */
-  #stallMs(): number {
-    return this.run.year.hasVersions ? timeLeft(this.world, STALL_MS) : STALL_MS;
+  protected eraseAtNextBoot(nodes: readonly NodeId[]): Promise<void> {
+    for (const node of nodes) this.run.destroyed.add(node);
+    return Promise.resolve();
   }
 
-  #server(node: NodeId): Server | undefined {
-    return this.world.driver(node) as Server | undefined;
+  /** A Go program is expensive to simulate, so a server does nothing until the test needs it. */
+  protected override async launch(node: NodeId): Promise<void> {
+    if (!this.run.started.has(node))
+      await this.world.invoke(node, 'start', (server) => void (server as Server).start());
+  }
+
+  protected override checkWait(node: NodeId, waitedMs: number): void {
+    if (waitedMs > SKELETON_MS) this.checkBegun(node);
+  }
+
+  /** Up to 2024, the groups' polls fill the controller's log, so two minutes would take far too long to simulate. */
+  protected override get stallMs(): number {
+    return this.run.year.hasVersions ? timeLeft(this.world, STALL_MS) : STALL_MS;
   }
 }

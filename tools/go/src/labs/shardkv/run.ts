@@ -1,22 +1,16 @@
 import type { NodeId } from '@lockstep/api';
+import type { Config } from '@lockstep/lab-reshard/config';
+import { groupOf, serversOf } from '@lockstep/lab-reshard/names';
+import type { Settings as SharedSettings } from '@lockstep/lab-reshard/settings';
 import { freshRun, type StoreRun } from '../kv/run.ts';
-import type { Config } from './config.ts';
-import { namesOf, serversOf, groupOf } from './names.ts';
+import { namesOf } from './names.ts';
 
-/** The settings of a test. */
-export type Settings = {
-  /** The groups that the test may start. The configuration store isn't included. */
-  readonly gids?: readonly number[];
-  /** The client machines. The default is `admin` and `c1`. */
-  readonly clients?: readonly NodeId[];
+/** The settings of a test, with those that only the tests up to 2024 have. */
+export type Settings = SharedSettings & {
   /** How many clerks share the reads and writes of all keys. */
   readonly clerks?: number;
-  /** If true, `maxraftstate` is 1,000 instead of -1. */
-  readonly hasSnapshots?: boolean;
-  /** True if a Put may replace a value up to 2024, so a Get may not show every write. */
+  /** True if a Put may replace a value, so a Get may not show every write. */
   readonly overwrites?: boolean;
-  /** True in a test that measures time. Pauses before `Lock` would count against the solution. */
-  readonly isTimed?: boolean;
 };
 
 /** What the machines of one run share with the test. The solution can't reach it. */

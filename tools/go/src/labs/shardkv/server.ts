@@ -1,16 +1,18 @@
 import type { NodeId } from '@lockstep/api';
+import type { ServerDriver } from '@lockstep/lab-reshard/driver';
+import { CONFIGURATIONS, groupOf, serversOf } from '@lockstep/lab-reshard/names';
+import { MAX_LOG_BYTES } from '@lockstep/lab-reshard/settings';
 import { TRACE } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { MAX_RAFT_STATE } from '../kv/limits.ts';
 import { programOn } from '../kv/machines.ts';
-import { CONFIGURATIONS, groupOf, namesOf, serversOf } from './names.ts';
+import { namesOf } from './names.ts';
 import type { Settings, ShardRun } from './run.ts';
 
 /** How often a delayed RPC checks whether it may leave. */
 const DELAY_MS = 100;
 
 /** One boot of a server's machine. */
-export class Server {
+export class Server implements ServerDriver {
   status = { term: 0, isLeader: false };
   /** True once the solution's constructor has returned. */
   isReady = false;
@@ -45,7 +47,7 @@ export class Server {
       Me: serversOf(gid).indexOf(id),
       Peers: namesOf(gid),
       Controllers: namesOf(CONFIGURATIONS),
-      MaxRaftState: hasSnapshots ? MAX_RAFT_STATE : -1,
+      MaxRaftState: hasSnapshots ? MAX_LOG_BYTES : -1,
     });
   }
 

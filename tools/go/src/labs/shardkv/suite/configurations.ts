@@ -1,13 +1,14 @@
 /* Up to 2024, part A. */
+import { balanced, gidsOf, movedShards, shardsOf, type Config } from '@lockstep/lab-reshard/config';
+import { CONFIGURATIONS, upTo } from '@lockstep/lab-reshard/names';
 import { Administrator } from '../administrator.ts';
-import type { Cluster } from '../cluster.ts';
-import { balanced, gidsOf, groupsOf, movedShards, shardsOf, showConfig, type Config } from '../config.ts';
-import { CONFIGURATIONS, upTo } from '../names.ts';
+import type { GoCluster } from '../cluster.ts';
+import { namedGroups, showConfig } from '../config.ts';
 import { broken, say } from '../words.ts';
-import type { ShardTest } from './test.ts';
+import type { GoTest } from './test.ts';
 
 /** Starts the controller, and lets these groups join one by one. */
-export async function setUp(cluster: Cluster, ...gids: readonly number[]): Promise<Administrator> {
+export async function setUp(cluster: GoCluster, ...gids: readonly number[]): Promise<Administrator> {
   await cluster.start(CONFIGURATIONS);
   const admin = new Administrator(cluster);
   await admin.query();
@@ -25,7 +26,7 @@ async function changeWithFewMoves(admin: Administrator, gids: readonly number[])
   const before = admin.config;
   const after = await toggle(admin, gids);
   const isNeedless = (shard: number): boolean =>
-    !gids.some((gid) => before.Shards[shard] === gid || after.Shards[shard] === gid);
+    !gids.some((gid) => before.shards[shard] === gid || after.shards[shard] === gid);
   if (movedShards(before, after).some(isNeedless))
     admin.cluster.world.fail(broken('configurations/needless moves', movesBetween(before, after)));
 }
@@ -39,7 +40,7 @@ async function changeWithFewestMoves(admin: Administrator, gid: number): Promise
 }
 
 function toggle(admin: Administrator, gids: readonly number[]): Promise<Config> {
-  return gids.some((gid) => gid in admin.config.Groups) ? admin.leave(...gids) : admin.join(...gids);
+  return gids.some((gid) => gid in admin.config.groups) ? admin.leave(...gids) : admin.join(...gids);
 }
 
 function movesBetween(
@@ -55,7 +56,7 @@ function movesBetween(
 }
 
 /** The tests of the controller that runs on Raft. */
-export const configurations: ShardTest[] = [
+export const configurations: GoTest[] = [
   {
     id: 'basic',
     title: 'Join and leave',
@@ -68,7 +69,7 @@ export const configurations: ShardTest[] = [
       await admin.leave(1);
       if (cluster.run.year.removesLastGroup) await admin.leave(2);
       else {
-        await admin.call({ Method: 'Join', Groups: groupsOf([2]) });
+        await admin.call({ Method: 'Join', Groups: namedGroups([2]) });
         await admin.call({ Method: 'Leave', Gids: [1] });
       }
       await admin.join(3, 4);
@@ -112,7 +113,7 @@ export const configurations: ShardTest[] = [
           .map((shard) => ({ shard, gid: 7 })),
       ];
       for (const { shard, gid } of moves) await admin.move(shard, gid);
-      const undone = moves.find(({ shard, gid }) => admin.config.Shards[shard] !== gid);
+      const undone = moves.find(({ shard, gid }) => admin.config.shards[shard] !== gid);
       if (undone !== undefined)
         cluster.world.fail(
           broken('configurations/move undone', { ...undone, found: showConfig(admin.config) }),
@@ -131,8 +132,8 @@ export const configurations: ShardTest[] = [
       await Promise.all(
         gids.map(async (gid) => {
           const own = new Administrator(cluster);
-          await own.call({ Method: 'Join', Groups: groupsOf([gid + 1, gid + 2]) });
-          await own.call({ Method: 'Join', Groups: groupsOf([gid]) });
+          await own.call({ Method: 'Join', Groups: namedGroups([gid + 1, gid + 2]) });
+          await own.call({ Method: 'Join', Groups: namedGroups([gid]) });
           await own.call({ Method: 'Leave', Gids: [gid + 1, gid + 2] });
         }),
       );
@@ -150,7 +151,7 @@ export const configurations: ShardTest[] = [
       const admin = await setUp(cluster, 1, 2);
       if (cluster.run.year.checksMovesOfFew) for (const gid of [3, 1]) await changeWithFewMoves(admin, [gid]);
       const [ten, five] = [upTo(10).map((i) => 1 + i), upTo(5).map((i) => 11 + i)];
-      await admin.join(...ten.filter((gid) => !(gid in admin.config.Groups)));
+      await admin.join(...ten.filter((gid) => !(gid in admin.config.groups)));
       for (const gids of [five, five]) await changeWithFewMoves(admin, gids);
       await admin.leave(...ten.slice(2));
       await cluster.asAdvice(async () => {
@@ -185,7 +186,7 @@ export const configurations: ShardTest[] = [
       const admin = await setUp(cluster, 1);
       for (const gid of [2, 3, 4, 5]) {
         await admin.join(gid);
-        await admin.query(admin.config.Num + gid - 1);
+        await admin.query(admin.config.number + gid - 1);
         await admin.leave(gid - 1);
       }
     },

@@ -2,27 +2,36 @@
  * Up to 2024, part B. As in MIT's tests, the controller never fails, the last group never leaves, and there is
  * no Move.
  */
+import { about } from '@lockstep/lab-reshard/cluster';
+import { gidsOf } from '@lockstep/lab-reshard/config';
+import { CONFIGURATIONS, OTHER_CONFIGURATIONS, upTo } from '@lockstep/lab-reshard/names';
+import type { Stage } from '@lockstep/lab-reshard/suite/test';
+import { QUIET_MS, type Workload } from '@lockstep/lab-reshard/workload';
 import { Administrator } from '../administrator.ts';
-import { about, type Cluster } from '../cluster.ts';
-import { gidsOf, groupsOf } from '../config.ts';
-import { CONFIGURATIONS, OTHER_CONFIGURATIONS, upTo } from '../names.ts';
+import type { GoCluster } from '../cluster.ts';
+import { namedGroups } from '../config.ts';
 import type { Settings } from '../run.ts';
 import { broken } from '../words.ts';
-import { QUIET_MS, Workload } from '../workload.ts';
-import type { Script, ShardTest } from './test.ts';
+import { AppendWorkload } from '../workload.ts';
+import type { GoTest } from './test.ts';
+
+/** The part of a test that comes after its setup. */
+type Script = (
+  stage: Omit<Stage<Administrator>, 'cluster'> & { readonly cluster: GoCluster },
+) => Promise<void>;
 
 const [A, B, C] = [100, 101, 102];
 const ALL = [A, B, C];
 const WITH_C2 = ['admin', 'c1', 'c2'];
 
 /** Starts all servers, lets these groups join, and writes a key of each shard. Then it runs a script. */
-function withGroups(members: readonly number[], script: Script<Administrator>): ShardTest['run'] {
+function withGroups(members: readonly number[], script: Script): GoTest['run'] {
   return async (cluster) => {
     const { gids = [], clerks }: Settings = cluster.world.settings;
     await cluster.start(CONFIGURATIONS);
     await cluster.start(...gids);
     const admin = new Administrator(cluster);
-    const load = new Workload(cluster, clerks);
+    const load = new AppendWorkload(cluster, clerks);
     for (const gid of members) await admin.join(gid);
     await load.write();
     await script({ cluster, world: cluster.world, admin, load });
@@ -61,7 +70,7 @@ async function missMoves(admin: Administrator, load: Workload): Promise<void> {
 }
 
 /** Gives advice unless these keys are available. */
-async function adviseOnReads(cluster: Cluster, load: Workload, keys: readonly string[]): Promise<void> {
+async function adviseOnReads(cluster: GoCluster, load: Workload, keys: readonly string[]): Promise<void> {
   await cluster.world.sleep(QUIET_MS);
   await cluster.asAdvice(async () => {
     for (const key of keys) await load.get(cluster.caller('c1'), key, 3 * QUIET_MS);
@@ -69,7 +78,7 @@ async function adviseOnReads(cluster: Cluster, load: Workload, keys: readonly st
 }
 
 /** The tests of groups that hand shards to each other. */
-export const groups: ShardTest[] = [
+export const groups: GoTest[] = [
   {
     id: 'static',
     title: 'Static shards',
@@ -80,7 +89,7 @@ export const groups: ShardTest[] = [
     gids: [A, B],
     run: withGroups([A, B], async ({ cluster, admin, load }) => {
       await load.read();
-      await load.checkLogs(A, B);
+      await cluster.checkLogs(A, B);
       await cluster.world.sleep(QUIET_MS);
       await load.checkOutage(admin.config, B);
     }),
@@ -99,7 +108,7 @@ export const groups: ShardTest[] = [
       await load.read();
       await new Administrator(cluster, 'c2', OTHER_CONFIGURATIONS).call({
         Method: 'Join',
-        Groups: groupsOf([A]),
+        Groups: namedGroups([A]),
       });
       await cluster.world.sleep(QUIET_MS / 2);
       const reads = await Promise.all(
@@ -132,7 +141,7 @@ export const groups: ShardTest[] = [
       await admin.leave(A);
       await load.update();
       await cluster.world.sleep(2 * QUIET_MS);
-      await load.checkLogs(A, B);
+      await cluster.checkLogs(A, B);
       cluster.stop(A);
       await load.read();
     }),
@@ -155,9 +164,9 @@ export const groups: ShardTest[] = [
       await admin.join(A);
       await cluster.world.sleep(QUIET_MS);
       await load.update();
-      await load.snapshotSize(admin.config.Shards[0] ?? A, load.keys[0] ?? '');
-      await load.checkLogs(...ALL);
-      await cluster.restart(...ALL);
+      await load.snapshotSize(admin.config.shards[0] ?? A, load.keys[0] ?? '');
+      await cluster.checkLogs(...ALL);
+      await cluster.restartGroups(...ALL);
       await load.read();
     }),
   },
@@ -193,7 +202,7 @@ export const groups: ShardTest[] = [
       await load.during(async () => {
         for (const i of upTo(6)) await change(admin, i % 2 === 0 ? 0 : 600);
         await cluster.world.sleep(QUIET_MS);
-        await cluster.restart(B, C);
+        await cluster.restartGroups(B, C);
       });
     }),
   },
@@ -241,7 +250,7 @@ export const groups: ShardTest[] = [
       await admin.join(B);
       await admin.leave(A);
       await cluster.world.sleep(QUIET_MS / 2);
-      await cluster.restart(A, B);
+      await cluster.restartGroups(A, B);
       await load.update();
     }),
   },

@@ -1,15 +1,14 @@
 /*
- * MIT's two sharded stores differ from our lab in their shards, their controllers and their faults. So they have their
- * own tests, in MIT's parts. Each is as short as it can be, because a dozen Go programs are expensive to simulate.
+ * MIT's two sharded stores differ from our `shardkv` in their shards, their controllers and their faults. So they have
+ * other tests, in MIT's parts. Each is as short as it can be, because a dozen Go programs are expensive to simulate.
  */
 import type { PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import type { Year } from '../../../years.ts';
 import { configurations } from './configurations.ts';
-import { competition, recovery } from './controllers.ts';
 import { groups } from './groups.ts';
-import { moves } from './moves.ts';
-import type { ShardTest } from './test.ts';
-import { changeWorlds, controllerWorlds, handoverWorlds } from './worlds.ts';
+import { competition, moves, recovery } from './reshard.ts';
+import type { GoTest } from './test.ts';
+import { changeWorlds, handoverWorlds } from './worlds.ts';
 
 /** A part of either store. */
 export interface ShardPart {
@@ -17,10 +16,10 @@ export interface ShardPart {
   readonly title: string;
   /** How many servers store the configurations. */
   readonly servers: number;
-  readonly tests: readonly ShardTest[];
+  readonly tests: readonly GoTest[];
 }
 
-function part(id: string, title: string, servers: number, tests: readonly ShardTest[]): ShardPart {
+function part(id: string, title: string, servers: number, tests: readonly GoTest[]): ShardPart {
   return { id, title, servers, tests: tests.map((test) => ({ ...test, id: `shardkv/${id}/${test.id}` })) };
 }
 
@@ -31,7 +30,7 @@ const UP_TO_2024 = [
 const FROM_2025 = [
   part('A', 'Moving shards', 1, moves),
   part('B', 'A failed controller', 1, recovery),
-  part('C', 'Concurrent controllers', 1, [...competition, controllerWorlds]),
+  part('C', 'Concurrent controllers', 1, competition),
 ];
 
 /** The parts of both stores. No two tests have the same id. */
@@ -46,6 +45,6 @@ export function describeParts({ hasVersions }: Year): PartInfo[] {
 }
 
 /** Returns a test without its script and its settings. */
-export function infoOf({ id, title, about, points }: ShardTest, servers: number): TestInfo {
+export function infoOf({ id, title, about, points }: GoTest, servers: number): TestInfo {
   return { id, title, about, points, course: [], servers, situations: {} };
 }

@@ -1,93 +1,22 @@
-/* The general tests, which combine the faults of the others. The seed picks the shards, the groups and the order. */
+/* The general tests up to 2024, which combine the faults of the others. The seed picks the shards and the order. */
 import type { NodeId } from '@lockstep/api';
+import { gidsOf, shardsOf } from '@lockstep/lab-reshard/config';
+import { CONFIGURATIONS, groupOf, upTo } from '@lockstep/lab-reshard/names';
+import { askDeposedLeader, cutOffLeader, healSoon, MOMENT_MS } from '@lockstep/lab-reshard/suite/faults';
+import { restartFromSnapshots, stayingKey, takeSnapshots } from '@lockstep/lab-reshard/suite/faults';
+import { withoutLeaders, writeBehindMove, type Scene } from '@lockstep/lab-reshard/suite/faults';
 import { Administrator } from '../administrator.ts';
-import { describeRequest, type Request } from '../client.ts';
-import { gidsOf, groupsOf, shardsOf, showConfig, toggled } from '../config.ts';
-import { Controller } from '../controller.ts';
-import { CONFIGURATIONS, groupOf, keysOf, upTo } from '../names.ts';
+import { describeAdministration, type Administration } from '../client.ts';
+import { namedGroups, showConfig } from '../config.ts';
 import { broken, say } from '../words.ts';
-import { Workload } from '../workload.ts';
+import { AppendWorkload } from '../workload.ts';
 import { queryAll, setUp } from './configurations.ts';
-import { reboot } from './controllers.ts';
-import { askDeposedLeader, cutOffLeader, healSoon, MOMENT_MS, restartFromSnapshots } from './faults.ts';
-import { stayingKey, takeSnapshots, withoutLeaders, writeBehindMove, type Scene } from './faults.ts';
-import type { ShardTest } from './test.ts';
-
-const LATE = ['ctl1', 'ctl2', 'ctl3'];
-
-/** Stops a controller before each of a move's three steps. They resume once the shard has moved, or has come back. */
-async function moveWithLateControllers(scene: Scene<Controller>, comesBack: boolean): Promise<void> {
-  const { cluster, world, admin, load, shard, key } = scene;
-  const [first, before] = [await Controller.on(cluster, 'ctl1'), await admin.query()];
-  const [next, owner = 0] = [toggled(before, 2, [shard]), before.Shards[shard]];
-  const [late, readers] = [[first], [await load.reader(key)]];
-  await first.allow(0);
-  await first.stopAtMove(await first.propose(next), 0);
-  const recover = async (moves: number): Promise<void> => {
-    const controller = new Controller(cluster, LATE[late.length]);
-    late.push(controller);
-    await controller.allow(0);
-    await controller.stopAtMove(await controller.begin({ Method: 'InitController' }), moves);
-  };
-  await writeBehindMove(scene, owner, () => recover(comesBack ? 2 : 1));
-  await restartFromSnapshots(scene, world.draw.chance(0.5) ? [owner] : scene.gids);
-  // If a thawed shard has accepted the write, its clerk may only have got ErrMaybe.
-  await load.begin(cluster.caller('c1'), { op: 'get', key });
-  await world.sleep(MOMENT_MS);
-  await recover(comesBack ? 1 : 2);
-  const successor = await Controller.on(cluster, 'admin');
-  await successor.expect('InitController', next);
-  readers.push(await load.reader(key));
-  if (comesBack) {
-    const reader = await load.reader(key);
-    await withoutLeaders(scene, async () => {
-      await successor.changeTo(toggled(next, 2, [shard]));
-      await load.update([key]);
-    });
-    await load.get(reader, key);
-  }
-  await load.update([key]);
-  await restartFromSnapshots(scene);
-  for (const controller of world.draw.sample(late, late.length)) {
-    world.note(say('resumes', { node: controller.caller.node }));
-    await controller.allow(Infinity);
-    await world.sleep(MOMENT_MS);
-  }
-  for (const node of LATE) await reboot(cluster, node);
-  await load.update([key]);
-  for (const clerk of readers) await load.get(clerk, key);
-}
-
-/** The general test from 2025. */
-export const controllerWorlds: ShardTest = {
-  id: 'move-worlds',
-  title: 'Late controllers, snapshots and restarts',
-  about:
-    'Controllers stop before each step of a move, and resume after it. Meanwhile, the groups restart from ' +
-    "snapshots, and lose their leaders. A snapshot must include each shard's state and Num. Some shards are empty.",
-  points: 4,
-  gids: [1, 2],
-  clients: ['admin', 'c1', 'c2', ...LATE],
-  hasSnapshots: true,
-  async run(cluster) {
-    const { world } = cluster;
-    const [admin, load] = [await Controller.first(cluster), new Workload(cluster, 1)];
-    const [shard = 0, ...empty] = world.draw.sample([...load.keys.keys()], 4);
-    const scene = { cluster, world, admin, load, gids: [1, 2], shard, key: load.keys[shard] ?? '' };
-    await cluster.start(1, 2);
-    await load.write([scene.key]);
-    await admin.changeTo(toggled(await admin.query(), 2, empty));
-    await askDeposedLeader(scene, 2);
-    for (const comesBack of world.draw.sample([false, true], 2))
-      await moveWithLateControllers(scene, comesBack);
-    await load.update();
-  },
-};
+import type { GoTest } from './test.ts';
 
 /** Moves the shard while three clerks get no replies, and its new owner can't reach the old one. Both restart. */
 async function moveWithRetries(scene: Scene<Administrator>, from: number, to: number): Promise<void> {
   const { cluster, world, admin, load, shard, key } = scene;
-  const sibling = keysOf(cluster.run.year, 1)[shard] ?? '';
+  const sibling = cluster.keys(1)[shard] ?? '';
   const keys = [key, sibling, await stayingKey(scene, to)];
   const writers = keys.map((one) => [cluster.caller('c2'), one] as const);
   // The shard will bring the new owner an older request of the last clerk.
@@ -114,7 +43,8 @@ async function moveWithRetries(scene: Scene<Administrator>, from: number, to: nu
 
 /** Delays a move's RPCs, and restarts both groups. Their next leaders' RPCs arrive only after the shard is back. */
 async function moveWithLateLeaders(scene: Scene<Administrator>, from: number, to: number): Promise<void> {
-  const { cluster, world, admin, load, shard, key } = scene;
+  const { world, admin, load, shard, key } = scene;
+  const { cluster } = admin;
   await takeSnapshots(scene);
   await askDeposedLeader(scene, from);
   const reader = await load.reader(key);
@@ -140,7 +70,7 @@ async function moveWithLateLeaders(scene: Scene<Administrator>, from: number, to
 }
 
 /** The general test of the groups up to 2024. */
-export const handoverWorlds: ShardTest = {
+export const handoverWorlds: GoTest = {
   id: 'handover-worlds',
   title: 'Retries, late RPCs and restarts',
   about:
@@ -153,13 +83,13 @@ export const handoverWorlds: ShardTest = {
   overwrites: true,
   async run(cluster) {
     const { world } = cluster;
-    const [gids, load] = [[100, 101], new Workload(cluster, 1)];
+    const [gids, load] = [[100, 101], new AppendWorkload(cluster, 1)];
     await cluster.start(...gids);
     const admin = await setUp(cluster, ...gids);
     const shard = world.draw.integer(0, load.keys.length - 1);
     const scene = { cluster, world, admin, load, gids, shard, key: load.keys[shard] ?? '' };
     await load.write([scene.key]);
-    const [from = 0, to = 0] = admin.config.Shards[shard] === gids[0] ? gids : gids.toReversed();
+    const [from = 0, to = 0] = admin.config.shards[shard] === gids[0] ? gids : gids.toReversed();
     await world.draw.pick([moveWithRetries, moveWithLateLeaders])(scene, from, to);
     await admin.leave(world.draw.pick(gids));
     await load.update();
@@ -169,7 +99,7 @@ export const handoverWorlds: ShardTest = {
 /** A change takes effect, but its reply is lost. Another clerk undoes it before the retry. */
 async function undoBeforeRetry(
   admin: Administrator,
-  request: Request,
+  request: Administration,
   undo: () => Promise<unknown>,
 ): Promise<void> {
   const { cluster } = admin;
@@ -181,21 +111,21 @@ async function undoBeforeRetry(
   await world.sleep(2 * MOMENT_MS);
   world.network.disconnect('c2');
   admin.config = await admin.query();
-  const hasTakenEffect = admin.config.Num > before.Num;
+  const hasTakenEffect = admin.config.number > before.number;
   if (hasTakenEffect) await undo();
-  if (world.draw.chance(0.5)) await cluster.restart(CONFIGURATIONS);
+  if (world.draw.chance(0.5)) await cluster.restartGroups(CONFIGURATIONS);
   world.network.heal();
   await cluster.end(change);
   const [undone, after] = [admin.config, (admin.config = await admin.query())];
   const found = showConfig(after);
   // A slow clerk may not have found the leader in time.
   if (!hasTakenEffect) await undo();
-  else if (found !== showConfig({ ...undone, Num: after.Num }))
-    world.fail(broken('configurations/repeated', { operation: describeRequest(request), found }));
+  else if (found !== showConfig({ ...undone, number: after.number }))
+    world.fail(broken('configurations/repeated', { operation: describeAdministration(request), found }));
 }
 
 /** The general test of the controller up to 2024. */
-export const changeWorlds: ShardTest = {
+export const changeWorlds: GoTest = {
   id: 'change-worlds',
   title: 'Retries, restarts and a deposed leader',
   about:
@@ -206,7 +136,7 @@ export const changeWorlds: ShardTest = {
   async run(cluster) {
     const { world } = cluster;
     const admin = await setUp(cluster, 1, 2);
-    await undoBeforeRetry(admin, { Method: 'Join', Groups: groupsOf([3]) }, () => admin.leave(3));
+    await undoBeforeRetry(admin, { Method: 'Join', Groups: namedGroups([3]) }, () => admin.leave(3));
     await undoBeforeRetry(admin, { Method: 'Leave', Gids: [2] }, () => admin.join(2));
     const [Shard = 0, ...others] = world.draw.sample(shardsOf(admin.config, 1), 4);
     await undoBeforeRetry(admin, { Method: 'Move', Shard, Gid: 2 }, () => admin.move(Shard, 1));
@@ -216,13 +146,13 @@ export const changeWorlds: ShardTest = {
     for (const shard of others) await admin.move(shard, 2);
     await Promise.all([
       reader.query(),
-      writer.call({ Method: 'Join', Groups: groupsOf([4]) }),
+      writer.call({ Method: 'Join', Groups: namedGroups([4]) }),
       healSoon(cluster),
     ]);
     await admin.expect('Join(4)', [1, 2, 4]);
     await admin.join(...upTo(10).map((i) => 5 + i));
     for (const count of [1, 3, 6]) await admin.leave(...world.draw.sample(gidsOf(admin.config), count));
-    await cluster.restart(CONFIGURATIONS);
+    await cluster.restartGroups(CONFIGURATIONS);
     await queryAll(admin);
   },
 };

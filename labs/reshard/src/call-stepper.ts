@@ -1,15 +1,17 @@
-import type { NodeId } from '@lockstep/api';
+import { encode, type NodeId } from '@lockstep/api';
 import { CONFIGURATIONS, groupOf } from './names.ts';
 
-/** An RPC that a client is about to send. */
+/** A call that a client is about to make, to a group or to the store for configurations. */
 export interface Outgoing {
   readonly to: NodeId;
   readonly method: string;
   readonly args: unknown;
+  /** True if it writes to the store for configurations. */
+  readonly isStoreWrite?: boolean;
 }
 
 /**
- * Delays a controller's RPCs, so that a test can stop it at any of its calls. To send a group the same request again
+ * Delays a controller's calls, so that a test can stop it at any of them. To send a group the same request again
  * isn't another call.
  */
 export class CallStepper {
@@ -23,10 +25,10 @@ export class CallStepper {
     for (const { send, ...call } of this.held.splice(0)) this.pass(call, send);
   }
 
-  /** Sends an RPC now, or once it's allowed. */
+  /** Makes a call now, or once it's allowed. */
   pass(call: Outgoing, send: () => void): void {
     if (this.#allowed === Infinity) return send();
-    const name = JSON.stringify([groupOf(call.to), call.method, call.args]);
+    const name = encode([groupOf(call.to), call.method, call.args]).join();
     const isRetry = groupOf(call.to) !== CONFIGURATIONS && this.#made.has(name);
     if (!isRetry && this.#allowed === 0) return void this.held.push({ ...call, send });
     if (!isRetry) this.#allowed--;

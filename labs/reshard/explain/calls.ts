@@ -1,13 +1,15 @@
 /* Reads and lists the RPCs of a sharded store. Their types are the solution's own, so we go by the fields' names. */
-import { describeCall, fieldsOf, quote } from '@lockstep/test-harness/explain';
+import { describeCall, fieldsOf, findPart, quote } from '@lockstep/test-harness/explain';
 import type { Finding, Sent } from '@lockstep/test-harness/explain';
-import { groupOf } from '../names.ts';
+import { groupOf } from '../src/names.ts';
 
 /** How many calls of one story a report lists. */
 export const MOST_CALLS = 4;
 
 /** Two values count as equal if they begin with this many equal characters. */
 const COMPARED_LENGTH = 1000;
+
+const CONFIG_NUMBER = /^(?:config(?:uration)?)?num(?:ber)?$/i;
 
 const WRONG_LEADER = /wrong.?leader|not.?leader/i;
 
@@ -27,6 +29,11 @@ export function reachedLeader({ received, reply }: Sent): boolean {
   return true;
 }
 
+/** Reports whether a call's reply contains a string that matches. */
+export function replySays({ reply }: Sent, pattern: RegExp): boolean {
+  return findPart(reply?.value, (part) => typeof part === 'string' && pattern.test(part)) !== undefined;
+}
+
 /** Reports whether a field with a name such as `Shard` or `ShardIds` has this number. */
 export function mentionsShard(args: unknown, shard: number): boolean {
   const shardFields = fieldsOf(args).filter(([name]) => /shard|^sid/i.test(name));
@@ -35,7 +42,7 @@ export function mentionsShard(args: unknown, shard: number): boolean {
 
 /** Returns the number of the configuration that a call is for, or 0. */
 export function configNumberOf({ value }: Sent): number {
-  const [, number] = fieldsOf(value).find(([name]) => name === 'Num') ?? [];
+  const [, number] = fieldsOf(value).find(([name]) => CONFIG_NUMBER.test(name)) ?? [];
   return Number(number ?? 0);
 }
 

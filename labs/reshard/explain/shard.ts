@@ -1,17 +1,16 @@
 /*
- * Follows the shard of a failed operation from owner to owner. For example, a controller that was cut off may send its
- * InstallShard long after its successor has finished that move. If the group accepts it, newer values are lost.
+ * Follows the shard of a failed operation from owner to owner. For example, a controller that was cut off may install
+ * the shard long after its successor has finished that move. If the group accepts it, newer values are lost.
  */
 import { factsOf, hasString, keysOf, noteAt, quote } from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Operation, Sent, StoreRun } from '@lockstep/test-harness/explain';
-import { groupOf, shardOfKey } from '../names.ts';
-import type { ShardRun } from '../run.ts';
-import { say } from '../words.ts';
+import { groupOf } from '../src/names.ts';
 import { configNumberOf, contentsOf, isInShardGroup, lastOfEach, listCalls } from './calls.ts';
-import { mentionsShard, MOST_CALLS, reachedLeader } from './calls.ts';
-import { explainConfiguration } from './configurations.ts';
+import { mentionsShard, MOST_CALLS, reachedLeader, replySays } from './calls.ts';
+import type { Design } from './design.ts';
+import { say } from './words.ts';
 
-/** How many of a shard's owners a report names, and how many groups' last calls it lists. */
+/** How many of a shard's owners a report names. */
 const MOST_GROUPS = 3;
 
 const CLERK = /^c\d/;
@@ -22,11 +21,11 @@ type Owner = { readonly number: number; readonly gid: number };
 /** Shows the owners of an operation's shard, and the calls that moved it before the operation returned. */
 export function* explainShard(
   store: StoreRun,
-  run: ShardRun,
+  design: Design,
   { input, returned }: Operation,
 ): Iterable<Finding> {
   const [key = ''] = keysOf(input);
-  const shard = shardOfKey(key, run.year);
+  const shard = design.shardOf(key);
   const untilMs = returned?.atMs ?? Infinity;
   const internalCalls = store.calls.filter(({ node, atMs }) => !CLERK.test(node) && atMs <= untilMs);
   const callsToGroups = internalCalls.filter(({ to }) => isInShardGroup(to));
@@ -37,20 +36,15 @@ export function* explainShard(
   yield* explainLateCall(moves);
   yield listCalls(withoutRetries(moves).slice(-MOST_CALLS));
 
-  const owners = ownersOf(run, shard);
+  const owners = ownersOf(design, shard);
   const owner = owners.at(-1);
   const latestOwners = owners.slice(-MOST_GROUPS).map((values) => say('owner', values));
   const history = say('owners', { key: quote(key), shard, owners: latestOwners });
   const movedMs = moves.at(-1)?.atMs ?? 0;
   yield { evidence: [history, ...describeRestarts(store, owner?.gid, movedMs, untilMs)] };
 
-  if (run.year.hasVersions) {
-    // A move whose configuration never became the current one was interrupted, or had lost a race.
-    const newestMove = Math.max(0, ...moves.slice(-MOST_CALLS).map(configNumberOf));
-    if (newestMove > (owner?.number ?? 0)) yield explainConfiguration(store, run, untilMs);
-  } else if (returned === undefined) {
-    yield lastCallOfEachGroup(internalCalls);
-  }
+  const story = { calls: internalCalls, moves, ownedSince: owner?.number ?? 0, untilMs };
+  yield* design.explainUnfinished(store, story);
 }
 
 function wentToSeveralGroups(store: StoreRun, key: string): boolean {
@@ -71,11 +65,11 @@ function withoutRetries(calls: readonly Sent[]): Sent[] {
   });
 }
 
-function ownersOf(run: ShardRun, shard: number): Owner[] {
+function ownersOf({ configs }: Design, shard: number): Owner[] {
   const owners: Owner[] = [];
-  for (const { Num, Shards } of run.configs.values()) {
-    const gid = Shards[shard] ?? 0;
-    if (gid !== owners.at(-1)?.gid) owners.push({ number: Num, gid });
+  for (const { number, shards } of configs) {
+    const gid = shards[shard] ?? 0;
+    if (gid !== owners.at(-1)?.gid) owners.push({ number, gid });
   }
   return owners;
 }
@@ -95,17 +89,10 @@ function describeRestarts(
   return [noteAt(last, say('rebooted', { servers }))];
 }
 
-/** Up to 2024, groups move the shards themselves. If one is stuck, its last call shows what it's waiting for. */
-function lastCallOfEachGroup(calls: readonly Sent[]): Finding {
-  const fromGroups = calls.filter((call) => groupOf(call.node) !== undefined && reachedLeader(call));
-  const lastCalls = lastOfEach(fromGroups, ({ node }) => String(groupOf(node)));
-  return listCalls(lastCalls.slice(-MOST_GROUPS));
-}
-
 /** Finds the last step of a move that a group accepted from one controller, although another was already past it. */
 function explainLateCall(moves: readonly Sent[]): Finding[] {
   const fromControllers = moves.filter(({ node }) => groupOf(node) === undefined);
-  const accepted = fromControllers.filter(({ reply }) => hasString(reply?.value, 'OK'));
+  const accepted = fromControllers.filter((call) => replySays(call, /^ok$/i));
   for (const [i, call] of [...accepted.entries()].reverse()) {
     const newer = accepted.slice(0, i).findLast((earlier) => supersedes(earlier, call));
     if (newer === undefined || call.received === undefined) continue;
@@ -119,6 +106,6 @@ function explainLateCall(moves: readonly Sent[]): Finding[] {
 function supersedes(earlier: Sent, call: Sent): boolean {
   if (earlier.node === call.node || groupOf(earlier.to) !== groupOf(call.to)) return false;
   if (configNumberOf(earlier) > configNumberOf(call)) return true;
-  // Within one configuration, only a second InstallShard does harm: it overwrites what clerks have written since.
-  return configNumberOf(earlier) === configNumberOf(call) && call.method.includes('Install');
+  // Within one configuration, only a second install does harm: it overwrites what clerks have written since.
+  return configNumberOf(earlier) === configNumberOf(call) && /install/i.test(call.method);
 }

@@ -1,10 +1,11 @@
-/* The faults that the general tests of both stores combine with a move. */
+/* The faults that tests combine with a move. */
 import type { NodeId } from '@lockstep/api';
-import type { Querier } from '../administrator.ts';
-import type { Cluster } from '../cluster.ts';
-import { shardsOf } from '../config.ts';
-import { keysOf } from '../names.ts';
+import type { Cluster } from '../../src/cluster.ts';
+import { shardsOf, type Config } from '../../src/config.ts';
 import type { Stage } from './test.ts';
+
+/** Whoever tells the test the current configuration. */
+type Querier = { query(): Promise<Config> };
 
 /** A store in which one shard moves between two groups. `key` is in that shard. */
 export type Scene<Admin = Querier> = Stage<Admin> & Readonly<{ gids: number[]; shard: number; key: string }>;
@@ -15,7 +16,7 @@ export const MOMENT_MS = 300;
 /** Returns a key that stays in a group. Each `set` has another. */
 export async function stayingKey({ cluster, admin, shard }: Scene, gid: number, set = 0): Promise<string> {
   const staying = shardsOf(await admin.query(), gid).find((one) => one !== shard);
-  return keysOf(cluster.run.year, set)[staying ?? shard] ?? '';
+  return cluster.keys(set)[staying ?? shard] ?? '';
 }
 
 /** Gives these groups a reason to take a snapshot. */
@@ -30,7 +31,7 @@ export async function restartFromSnapshots(scene: Scene, gids = scene.gids): Pro
   await takeSnapshots(scene, gids);
   // The followers take theirs after the next heartbeat.
   await scene.world.sleep(MOMENT_MS / 2);
-  await scene.cluster.restart(...gids);
+  await scene.cluster.restartGroups(...gids);
   for (const gid of gids) await scene.cluster.leaderOf(gid);
   await scene.world.sleep(MOMENT_MS);
 }

@@ -1,0 +1,71 @@
+/*
+ * Explains the failures of a sharded store. A log in Go is out of our sight, so we go by the RPCs. If a get misses a
+ * value, for example, we show who has owned the key's shard, and the calls that moved it between them.
+ */
+import { explainAnomaly, findAnomaly, leadOf, namedOperations } from '@lockstep/test-harness/explain';
+import { observationsOf, outcomesOf, StoreRun } from '@lockstep/test-harness/explain';
+import type { FailedRun, Finding, Operation } from '@lockstep/test-harness/explain';
+import type { Awaited } from '../src/cluster.ts';
+import { groupOf, serversOf } from '../src/names.ts';
+import type { ReshardSeen } from '../src/seen.ts';
+import { isAbout } from '../src/words.ts';
+import { replySays } from './calls.ts';
+import { movedByController, type Design } from './design.ts';
+import { explainShard } from './shard.ts';
+
+/** The report lists the waits of this last part of the run, in ms. */
+const RECENT_MS = 5000;
+
+/** Explains a failure in TypeScript, where the record has the results of all queries. */
+export function explainReshard(failed: FailedRun<ReshardSeen>): Iterable<Finding> {
+  const configs = observationsOf(failed, 'told').flatMap(({ seen }) => seen.config ?? []);
+  const nodes = new Set(failed.facts.map(({ node }) => node));
+  return explainShards(failed, [...nodes], movedByController(configs));
+}
+
+/** Explains a wrong result, a wrong configuration, or a call that doesn't return. */
+export function* explainShards(
+  failed: FailedRun,
+  nodes: readonly string[],
+  design: Design,
+): Iterable<Finding> {
+  const { kind, node } = failed.violation;
+  if (kind !== 'safety' && kind !== 'liveness') return;
+  const gids = new Set(nodes.flatMap((one) => groupOf(one) ?? []));
+  const groups = [...gids].map(serversOf);
+  const store = new StoreRun(failed, groups);
+  if (isAbout(failed.violation, 'configurations')) {
+    yield design.explainConfiguration(store);
+    return;
+  }
+
+  const anomaly = findAnomaly(store);
+  const operation = anomaly?.operation ?? failedOperation(store);
+  if (anomaly !== undefined) yield* explainAnomaly(store, anomaly);
+  if (kind === 'liveness' && node !== undefined) {
+    yield* explainWait(store, node, operation);
+    // Without a clerk's operation, the test was waiting for the controller.
+    if (operation === undefined) yield design.explainConfiguration(store);
+  }
+  if (operation !== undefined) yield* explainShard(store, design, operation);
+}
+
+/** Returns the operation that the test was waiting for, or else the last one that the violation names. */
+function failedOperation(store: StoreRun): Operation | undefined {
+  const awaited = leadOf<Awaited>(store.run, 'awaited');
+  if (awaited === undefined) return namedOperations(store).at(-1);
+  return store.operations.find(({ called }) => called.node === awaited.node && called.atMs >= awaited.atMs);
+}
+
+/** Shows the answers that a waiting clerk or controller kept getting. */
+function* explainWait(store: StoreRun, node: string, operation: Operation | undefined): Iterable<Finding> {
+  let calls = operation === undefined ? [] : store.callsOf(operation);
+  if (calls.length === 0) calls = store.calls.filter((call) => call.node === node);
+  const sinceMs = Math.max(0, store.run.endMs - RECENT_MS);
+  // The last call counts however old it is, because the caller may still be blocked in it.
+  const recent = calls.filter((call) => call.atMs > sinceMs || call === calls.at(-1));
+  yield { evidence: outcomesOf(store.run, store.toLeaders(recent)) };
+  // If the clerk keeps being turned away, the servers' waits may say why.
+  const isTurnedAway = recent.some((call) => replySays(call, /wrong.?group/i));
+  if (isTurnedAway) yield { stall: { kind: 'stall', sinceMs } };
+}

@@ -1,0 +1,21 @@
+import type { StoreInput } from '@lockstep/linearizability';
+import type { Sentence } from '@lockstep/sentences';
+import type { Called, Returned, StatusChanged } from '@lockstep/test-harness/services';
+import type { Config } from './config.ts';
+import type { Outcome } from './driver.ts';
+
+/** What this lab's judges observe: the calls and results of clerks and controllers, but no internal state. */
+export type ReshardSeen = Called<StoreInput> | Returned<Outcome> | Asked | Told | StatusChanged;
+
+/** The test calls a controller. */
+export interface Asked {
+  readonly kind: 'asked';
+  readonly text: Sentence;
+}
+
+/** A controller's method returns. Only a query has a configuration. */
+export interface Told {
+  readonly kind: 'told';
+  readonly text: Sentence;
+  readonly config?: Config;
+}
