@@ -31,6 +31,9 @@ export interface Edition {
 const FOR_OTHER_SUITES =
   /^labs\/[^/]+\/(lab\.ts|package\.json|limits\.|(explain|judges|picture|src|suite)\/)/;
 
+/** The other labs that a lab's adapter for Go imports. It's bundled on the student's machine, so they must be there. */
+const IMPORTED_IN_GO: Readonly<Record<string, readonly string[]>> = { shardkv: ['kv', 'reshard'] };
+
 /** Paths that students don't need, or that give away a solution. */
 const NOT_FOR_STUDENTS = [
   /^(\.github|docs|examples|tools\/go\/example)\//,
@@ -87,7 +90,9 @@ export function commandsLackingIn({ below }: Edition): string[] {
 export async function packEdition(root: string, edition: Edition, target: string): Promise<string> {
   using stage = mkdtempDisposableSync(join(tmpdir(), 'lockstep-course-'));
   const manifest = manifestOf(root);
-  const shared = importedLabs(root, [...edition.own, ...edition.below]);
+  const labs = [...edition.own, ...edition.below];
+  const forGo = labs.flatMap(({ id }) => IMPORTED_IN_GO[id] ?? []).map((id) => ({ id }));
+  const shared = importedLabs(root, [...labs, ...forGo]);
   const files = packageFiles(root, manifest.files).filter((path) => isInEdition(path, edition, shared));
   refuseSolutions(root, edition, files);
   for (const path of files) place(join(stage.path, 'package', path), readFileSync(join(root, path)));

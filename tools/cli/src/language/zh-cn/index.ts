@@ -7,6 +7,7 @@ import kvAbouts from './abouts/kv.json';
 import mapreduceAbouts from './abouts/mapreduce.json';
 import primaryBackupAbouts from './abouts/primary-backup.json';
 import raftAbouts from './abouts/raft.json';
+import reshardAbouts from './abouts/reshard.json';
 import shardkvAbouts from './abouts/shardkv.json';
 import classLists from './class-lists.json';
 import commands from './commands.json';
@@ -121,6 +122,7 @@ const ABOUTS = {
   ...mapreduceAbouts,
   ...primaryBackupAbouts,
   ...raftAbouts,
+  ...reshardAbouts,
   ...shardkvAbouts,
 };
 
