@@ -92,7 +92,7 @@ function describeRestarts(
 /** Finds the last step of a move that a group accepted from one controller, although another was already past it. */
 function explainLateCall(moves: readonly Sent[]): Finding[] {
   const fromControllers = moves.filter(({ node }) => groupOf(node) === undefined);
-  const accepted = fromControllers.filter((call) => replySays(call, /^ok$/i));
+  const accepted = fromControllers.filter((call) => replySays(call, /^(?:ok|done)$/i));
   for (const [i, call] of [...accepted.entries()].reverse()) {
     const newer = accepted.slice(0, i).findLast((earlier) => supersedes(earlier, call));
     if (newer === undefined || call.received === undefined) continue;

@@ -197,10 +197,11 @@ export abstract class Cluster extends BaseCluster<Driver> {
   /** Records the result of a query. Fails if an earlier query gave its number to another configuration. */
   remember(config: Config, operation: string): void {
     const { configs } = this.run;
+    const { query } = this.notation.methods;
     const found = this.notation.config(config);
     const earlier = this.notation.config(configs.get(config.number) ?? config);
     if (found !== earlier)
-      this.world.fail(broken('configurations/two contents', { operation, found, earlier }));
+      this.world.fail(broken('configurations/two contents', { operation, query, found, earlier }));
     configs.set(config.number, config);
   }
 

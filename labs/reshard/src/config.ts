@@ -58,7 +58,7 @@ export function toggled(before: Config, gid: number, shards: readonly number[]):
   return reassigned(before, shards, (owner) => (owner === gid ? 1 : gid));
 }
 
-/** Lists a configuration's groups. It shows a group's servers only if they're wrong, by the names that `nameOf` gives. */
+/** Lists a configuration's groups. It shows a group's servers, as `nameOf` names them, only if they're wrong. */
 export function listGroups(config: Config, nameOf = (server: string): string => server): string[] {
   return Object.entries(config.groups).map(([gid, servers]) =>
     String(servers) === String(serversOf(Number(gid)))

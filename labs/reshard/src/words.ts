@@ -39,7 +39,7 @@ const ENGLISH = {
   'configurations/number':
     '{operation} returned {found} instead of configuration {number}, which an earlier query had returned.',
   'configurations/two contents': [
-    '{operation} returned {found}, but an earlier query returned {earlier}. A number must always stand ',
+    '{operation} returned {found}, but an earlier {query} returned {earlier}. A number must always stand ',
     'for the same configuration.',
   ],
   'configurations/unexpected':

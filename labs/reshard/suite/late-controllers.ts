@@ -9,7 +9,10 @@ import { reboot, type ShardTest } from './shared/test.ts';
 
 const LATE = ['ctl1', 'ctl2', 'ctl3'];
 
-/** Stops a controller before each of a move's first three calls to groups. They resume once the shard has moved, or has come back. */
+/**
+ * Stops a controller before each of a move's first three calls to groups. They resume once the shard has moved, or has
+ * come back.
+ */
 async function moveWithLateControllers(scene: Scene<Controller>, comesBack: boolean): Promise<void> {
   const { cluster, world, admin, load, shard, key } = scene;
   const [first, before] = [await Controller.on(cluster, 'ctl1'), await admin.query()];

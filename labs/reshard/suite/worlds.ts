@@ -174,7 +174,8 @@ export const worldsOfRivals: ShardTest = {
   title: 'Random takeovers',
   about:
     'In each change, the controller stalls at a random call, and resumes after its successor has made another ' +
-    'change. The groups and the network fail too. Once the faults end, every call must return without a further request.',
+    'change. The groups and the network fail too. Once the faults end, every call must return without ' +
+    'a further request.',
   run: withStore((stage) => playRounds(stage, changeWithRival, resumingAtOnce)),
 };
 

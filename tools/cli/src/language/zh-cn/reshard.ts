@@ -28,7 +28,7 @@ export const RESHARD: Translation<typeof ENGLISH> = {
   'configurations/none': '第一个配置已经存好，{operation} 却没有返回任何配置',
   'configurations/number': '{operation} 返回了 {found}，而不是先前的查询已经返回过的配置 {number}。',
   'configurations/two contents':
-    '{operation} 返回了 {found}，但先前的查询返回的是 {earlier}。同一个编号必须始终对应同一个配置。',
+    '{operation} 返回了 {found}，但先前的 {query} 返回的是 {earlier}。同一个编号必须始终对应同一个配置。',
   'configurations/unexpected': '{method} 返回之后，{query}() 返回了 {found}。应为：{expected / }。',
   'configurations/too early': '组 {gid} 还在停机，{operation} 就返回了。它必须一直重试到分片迁移完毕。',
   destroyed: '组 {gid} 已经离开。测试关闭它，并清空它的磁盘。',
