@@ -1,4 +1,5 @@
 import { discoverLabs, readSubmission } from '@lockstep/test-harness/runner';
+import { junitXml } from '@lockstep/test-harness/text';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -187,7 +188,8 @@ describe('test never reports what it has not run', () => {
   });
 
   test("code that doesn't build leaves no earlier report behind", async () => {
-    const cwd = makeFolder({ 'raft.ts': 'oops(', 'report.json': '{}', 'report.xml': '' });
+    const earlier = { 'report.json': '{ "version": "lockstep-test/1" }', 'report.xml': junitXml([]) };
+    const cwd = makeFolder({ 'raft.ts': 'oops(', ...earlier });
     await lockstep(['test', ...ONE, '--json', 'report.json', '--junit', 'report.xml'], { cwd });
     expect(['report.json', 'report.xml'].filter((name) => existsSync(join(cwd, name)))).toEqual([]);
   });
