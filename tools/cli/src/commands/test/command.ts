@@ -205,7 +205,7 @@ async function run(io: Io, given: readonly string[], asked: TestRequest): Promis
 }
 
 async function checkReports(options: TestRequest): Promise<void> {
-  const { checkReportFiles } = await import('../../testing/report/report-files.ts');
+  const { checkReportFiles } = await import('../../testing/plan/report-files.ts');
   const layers = (options.with ?? []).map((choice) => choice.slice(choice.indexOf('=') + 1));
   checkReportFiles(options, [options.impl, options.patch, ...(options.suite ?? []), ...layers]);
 }

@@ -13,7 +13,7 @@ import { UsageError } from '../../terminal/exit.ts';
 import type { Io } from '../../terminal/io.ts';
 import { longerThan } from '../../terminal/seed-option.ts';
 import { nextCommand, shellWord } from '../../terminal/shell.ts';
-import { removeReports, type ReportFiles } from '../report/report-files.ts';
+import { removeReports, type ReportFiles } from './report-files.ts';
 import type { LabRuns } from './run-together.ts';
 import type { SeedOptions, SeedRange } from './seeds.ts';
 
