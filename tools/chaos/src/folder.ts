@@ -1,13 +1,14 @@
+import { existsSync, statSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isTemporaryName, writeWhole } from '@lockstep/files';
+import { checkOutputFolder, isTemporaryName, writeWhole } from '@lockstep/files';
 
 /** Thrown if a run can't start with the given options. */
 export class ChaosRefused extends Error {
   override readonly name = 'ChaosRefused';
 }
 
-/** The file with the clients' operations. It also marks the folder as that of a run. */
+/** The file with the clients' operations. */
 export const HISTORY = 'history.jsonl';
 
 /** The file that lists the faults. */
@@ -18,12 +19,21 @@ const OUTPUT_FILES = new Set([HISTORY, FAULTS, 'picture.html', 'cluster']);
 
 /** Deletes the files of an earlier run. Refuses a folder that contains anything else. */
 export async function emptyFolder(folder: string): Promise<void> {
+  checkOutputFolder(folder, { isOurs: () => true });
   await mkdir(folder, { recursive: true });
   const names = await readdir(folder);
-  const isOurs = names.length === 0 || names.includes(HISTORY);
+  const isOurs = names.length === 0 || (names.includes(HISTORY) && isHistoryOfRun(folder));
   if (!isOurs || names.some((name) => !OUTPUT_FILES.has(name) && !isTemporaryName(name)))
     throw new ChaosRefused(`${folder} contains other files: choose a separate folder for chaos runs`);
   // If that run was just killed, its servers may still be writing.
-  for (const name of names) await rm(join(folder, name), { recursive: true, force: true, maxRetries: 10 });
   writeWhole(join(folder, HISTORY), '');
+  for (const name of names.filter((one) => one !== HISTORY))
+    await rm(join(folder, name), { recursive: true, force: true, maxRetries: 10 });
+  writeWhole(join(folder, FAULTS), '');
+}
+
+/** A user's own history may have the same name. A run's has its faults or its cluster beside it. */
+function isHistoryOfRun(folder: string): boolean {
+  const companions = [FAULTS, 'cluster/cluster.json'].map((name) => join(folder, name));
+  return statSync(join(folder, HISTORY)).size === 0 || companions.some((path) => existsSync(path));
 }

@@ -135,7 +135,7 @@ export const OUTPUTS: Readonly<Record<string, Output>> = {
   'run --data': {
     command: 'run kv --port PORT --data OUT',
     inputs: [],
-    needs: ['cluster.json'],
+    needs: ['cluster.json', 'code/kv.cjs'],
     says: /theirs/,
     unforced: "It never replaces a store's data.",
     slow: NEEDS_CLUSTER,

@@ -17,6 +17,9 @@ import { withNamedLog, type StoredManifest } from './migrations/manifest-without
 /** The format version of the manifest. */
 const VERSION = 'lockstep-cluster/1';
 
+/** The folder of the modules that the processes load. Every start replaces them. */
+const CODE = 'code';
+
 /** Identifies the cluster that wrote the data. A cluster with a different identity can't use that data. */
 export interface ClusterIdentity {
   /** The id of the lab. */
@@ -74,6 +77,10 @@ export class DataFolder {
     kindOf: (groups: number) => BackupKind,
   ): Promise<DataFolder> {
     const path = resolve(folder);
+    if (existsSync(join(path, CODE)) && (await isNewFolder(path)))
+      throw new ClusterRefused(
+        `A cluster would write into ${join(folder, CODE)}, which isn't its own. Choose another folder with --data.`,
+      );
     const lock = await lockFolder(folder);
     try {
       const parts = await findParts(path);
@@ -98,7 +105,7 @@ export class DataFolder {
 
   /** Writes a module where the processes can load it. */
   placeCode(name: string, text: string): string {
-    const path = join(this.path, 'code', `${name}.cjs`);
+    const path = join(this.path, CODE, `${name}.cjs`);
     writeWhole(path, text, { isScratch: true });
     return path;
   }

@@ -18,7 +18,7 @@ import { closeSync, openSync } from 'node:fs';
  */
 
 const LOCK = /^lock-(\d{1,15})$/;
-const CLAIM = 'claim-';
+const CLAIM = /^claim-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 interface Owner extends ProcessIdentity {
   /** Distinguishes the locks of one process. */
@@ -35,7 +35,7 @@ export interface DirectoryLock extends AsyncDisposable {
 
 /** True for the files that locking leaves in a directory. */
 export function isLockName(name: string): boolean {
-  return LOCK.test(name) || name.startsWith(CLAIM);
+  return LOCK.test(name) || CLAIM.test(name);
 }
 
 /**
@@ -47,7 +47,7 @@ export async function lockDirectory(directory: string): Promise<DirectoryLock> {
   const path = resolve(directory);
   await mkdir(path, { recursive: true });
   const owner: Owner = { ...(await describeOwnProcess()), token: randomUUID() };
-  const claim = join(path, CLAIM + owner.token);
+  const claim = join(path, `claim-${owner.token}`);
   held.add(owner.token);
   try {
     for (;;) {
@@ -148,8 +148,15 @@ async function removeOthers(path: string, mine: number): Promise<void> {
   for (const name of await readdir(path)) {
     const number = LOCK.exec(name)?.[1];
     const isLower = number !== undefined && Number(number) < mine;
-    if (isLower || name.startsWith(CLAIM)) await rm(join(path, name), { force: true });
+    const file = join(path, name);
+    if (CLAIM.test(name) || (isLower && (await isOurLock(file)))) await rm(file, { force: true });
   }
+}
+
+/** A released lock is `{}`, and any other has an owner. An unreadable file stays, because it may be the user's. */
+async function isOurLock(file: string): Promise<boolean> {
+  const text = await readFile(file, 'utf8').catch(() => '');
+  return text === '{}' || (await readOwner(file)) !== undefined;
 }
 
 /** The exit status of flock(1) when another process has the lock. */

@@ -31,6 +31,13 @@ describe('a directory lock', () => {
     await lockAndRelease(2);
   });
 
+  it("leaves the user's files that have similar names", async () => {
+    for (const name of ['claim-form.pdf', 'lock-1']) writeFileSync(join(directory, name), 'mine');
+    await (await lockDirectory(directory)).release();
+    await (await lockDirectory(directory)).release();
+    expect(readdirSync(directory).toSorted()).toEqual(['claim-form.pdf', 'lock-1', 'lock-3']);
+  });
+
   it("works however the directory's path is spelled", async () => {
     const lock = await lockDirectory(directory);
     await expect(lockDirectory(`${directory}/../${directory.split('/').at(-1)}/`)).rejects.toThrow(DiskError);
@@ -68,7 +75,8 @@ describe('a directory lock', () => {
   it('that a machine crash left unreadable is ignored', async () => {
     for (const content of ['', '{', '\0\0\0', 'null', '[]', '{"pid":"1"}']) {
       writeFileSync(join(directory, 'lock-100'), content);
-      await lockAndRelease(101);
+      await (await lockDirectory(directory)).release();
+      expect(readdirSync(directory).toSorted()).toEqual(['lock-100', 'lock-101']);
       rmSync(join(directory, 'lock-101'));
     }
   });
