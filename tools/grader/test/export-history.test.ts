@@ -55,7 +55,7 @@ function download(...cells: Cells): void {
   const { header, lineOf } = GRADEBOOKS[platform];
   const lines = [1, 2, 3].map((id) => lineOf(id, String(cells[id - 1] ?? '')));
   // Two writes in a row may get the same time, and two downloads never do.
-  utimesSync(toy.write('book.csv', [header, ...lines].join('\n')), 0, ++downloads);
+  utimesSync(toy.write('book.csv', [header, ...lines].join('\n')), 0, (Date.now() + ++downloads) / 1000);
 }
 
 /** Exports these points, and returns the file's cells. */
@@ -86,6 +86,22 @@ describe.each(['canvas', 'moodle', 'blackboard', 'brightspace'] as const)('an ex
     expect(exported([12, 12, 9])).toEqual([12, _, 9]);
     expect(said).toMatch(/somebody changed them.*2: 14, Lockstep: 12/);
   });
+
+  test('leaves every cell that may have been set back, and names the flags that replace only those', () => {
+    platform = name;
+    vi.setSystemTime('2026-10-08T12:00:00Z');
+    download();
+    exported([10, 10, 10]);
+    gradedAt = ['2026-10-06 12:00', '2026-10-06 12:00', '2026-10-06 12:00'];
+    graded = { ...graded, labs: graded.labs.map((lab) => ({ ...lab, latePolicy: 'dueMs 0, zone UTC' })) };
+    download(_, _, 7);
+    expect(exported([10, 10, 10])).toEqual([_, _, _]);
+    const flags = /add: (.*)/.exec(said)?.[1] ?? '';
+    const ids = [...flags.matchAll(/--overwrite (?:"(.*?)"|(\S+))/g)].map(
+      ([, quoted, plain = '']) => quoted ?? plain,
+    );
+    expect(exported([10, 10, 10], ...ids)).toEqual([10, 10, _]);
+  });
 });
 
 describe('an export', () => {
@@ -103,23 +119,16 @@ describe('an export', () => {
     expect(() => exported([10, 10, 10], 'zed')).toThrow('"zed" isn\'t exactly one student');
   });
 
-  test('writes everything again if the last one was never imported', () => {
-    download();
-    exported([10, 10, 10]);
-    download();
-    expect(exported([11, 11, 11])).toEqual([11, 11, 11]);
-    download(11, 11, 11);
-    exported([12, 12, 11]);
-    download(11, 11, 11);
-    expect(exported([13, 12, 11])).toEqual([13, 12, _]);
-  });
-
-  test.each([10, 11, 12])('recognizes the file with %i points among several in a row', (imported) => {
+  test.each([
+    [5, _],
+    [10, _],
+    [11, 13],
+  ])('that follows files with 5, 10 and 11 points fills a cell of %i with %s', (cell, points) => {
     download(5, 5, 5);
     exported([5, 5, 5]);
-    for (const points of [10, 11, 12]) expect(exported([points, 5, 5])).toEqual([points, _, _]);
-    download(imported, 5, 5);
-    expect(exported([13, 5, 5])).toEqual([13, _, _]);
+    for (const own of [10, 11]) expect(exported([own, 5, 5])).toEqual([own, _, _]);
+    download(cell, 5, 5);
+    expect(exported([13, 5, 5])).toEqual([points, _, _]);
   });
 
   test('keeps leaving a cell alone that somebody has cleared or set back', () => {
@@ -257,25 +266,43 @@ describe('a row on Moodle that still has what it had before our export', () => {
     vi.setSystemTime('2026-10-06T12:00:00Z');
     download();
     exported([10, 10, 10]);
+    vi.setSystemTime('2026-10-06T14:00:30Z');
   });
 
-  test.each([
-    ['is sent again if a comment made the import skip it', '13:30', 10],
-    ['is sent again if that comment came in the minute of the import', '14:00', 10],
-    ['is left alone if a person cleared it after the import', '14:01', _],
-  ])('%s', (_about, time, points) => {
-    downloadAt([time, '14:00', '16:00'], _, 10, 10);
-    expect(exported([10, 10, 10])).toEqual([points, _, _]);
+  test('is sent again if it has never had a grade', () => {
+    download();
+    expect(exported([11, 11, 11])).toEqual([11, 11, 11]);
   });
 
+  test.each(['12:00', '12:01', '13:30'])(
+    'is left alone if it is empty, and was last changed at %s',
+    (time) => {
+      downloadAt([time, '12:01', '12:01'], _, 10, 10);
+      expect(exported([10, 10, 10])).toEqual([_, _, _]);
+      expect(said).toContain('If nobody undid these points, add: --overwrite "Participant 1"\n');
+    },
+  );
+
   test.each([
-    ['is sent again if it was the only change, and got a comment meanwhile', '12:05', 8],
-    ['is left alone if it was the only change, and a person may have undone it', '15:00', _],
-  ])('%s', (_about, time, points) => {
-    downloadAt(['11:00', '11:00', '11:00'], 10, 10, 10);
+    ['is sent again if its time is the same', '12:01', '12:01', 8],
+    ['is left alone if it changed two minutes after the export', '12:01', '14:02', _],
+    ['is left alone if it changed in the minute of the export', '12:01', '14:00', _],
+    ['is left alone if an import and its undoing fit into the minute of its time', '14:00', '14:00', _],
+  ])('%s', (_about, before, after, points) => {
+    downloadAt([before, '12:01', '12:01'], 10, 10, 10);
     exported([8, 10, 10]);
-    downloadAt([time, '11:00', '11:00'], 10, 10, 10);
+    vi.setSystemTime('2026-10-06T14:05:00Z');
+    downloadAt([after, '12:01', '12:01'], 10, 10, 10);
     expect(exported([8, 10, 10])).toEqual([points, _, _]);
+  });
+
+  test('is left alone if the history has no time for it, as in release 2.0.0', () => {
+    const cell = { column: 'Moodle', student: 'Participant 1', download: 'a', export: 1, atMs: 0 };
+    const cells = [{ ...cell, before: 10, written: [8], isPending: true }];
+    toy.write('out/exports.json', JSON.stringify({ version: 'lockstep-exports/1', cells }));
+    downloadAt(['12:01'], 10);
+    expect(exported([8, _, _])).toEqual([_, _, _]);
+    expect(said).toContain('--overwrite "Participant 1"');
   });
 
   test("isn't confused with a row that a colleague graded before the import", () => {

@@ -30,7 +30,7 @@ describe("Moodle's worksheet, in any language,", () => {
     ['Tuesday, 6 October 2026, 9:15 AM', 'America/New_York', '2026-10-06 13:15:00 UTC'],
     ['Dienstag, 6. Oktober 2026, 09:15', 'Europe/Berlin', '2026-10-06 07:15:00 UTC'],
     ['2026年10月6日 星期二 21:51', 'Asia/Shanghai', '2026-10-06 13:51:00 UTC'],
-  ])('keeps the time "%s" of a course in %s, whenever the file was saved', (own, zone, sent) => {
+  ])('keeps the time "%s" of a course in %s', (own, zone, sent) => {
     const labs = results.labs.map((lab) => ({ ...lab, latePolicy: `dueMs 0, zone ${zone}` }));
     expect(filled('15', own, { results: { ...results, labs } })).toBe(`15,15,はい,-,${sent}`);
   });

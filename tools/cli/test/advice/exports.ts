@@ -44,6 +44,10 @@ const ofLabs = (book: string): Step => [
 ];
 const intoMoodle = (sheet = worksheet()): Step => [onMoodle(), into('moodle', sheet)];
 const worksheetIn = (file: string): Step => [move(BOOK, file), exportAs(`moodle --roster ${file}`)];
+/** Ann has a comment from this time, so the export sends that time back. */
+const commentedAt = (time: string): string => worksheet().replace(',-,', `,${time},`);
+/** Bo handed in at 11:00, and the work was due at 12:00. */
+const BO_SEEMS_LATE = commentedAt('2020-10-02 09:00').replace(/(?<=berg@.*grading)/, ' - 2 hours late');
 const inClassroom: Step = (teacher) => (teacher.env = CLASSROOM);
 const WITH_LOGINS =
   'Student,ID,SIS Login ID,Section,Raft (1)\nPoints Possible,,,,10\nAnn,ann,,S,\nBo,bob,bberg,S,\n';
@@ -255,6 +259,16 @@ export const IN_GRADEBOOKS: readonly Stop[] = [
     'set the type of the grade to "Point"',
     intoMoodle(worksheet().replaceAll('10.00', '0')),
     { [BOOK]: worksheet() },
+  ],
+  [
+    'are impossible in UTC. Set your Moodle profile',
+    intoMoodle(commentedAt('2999-10-02 09:00')),
+    [{ [BOOK]: commentedAt('2020-10-02 09:00') }, GRADED],
+  ],
+  [
+    "doesn't fit the due date in UTC. Set your Moodle profile",
+    intoMoodle(BO_SEEMS_LATE),
+    [{ [BOOK]: commentedAt('2020-10-02 12:00') }, GRADED],
   ],
   [
     'To use it anyway, add --column',

@@ -163,7 +163,7 @@ async function finish(teacher: Teacher, assignment: Assignment): Promise<Student
     !(Math.abs((cells.get(one) ?? NaN) - (teacher.rightCell(one, assignment) ?? NaN)) < 0.01);
   const output = await teacher.export(assignment, true);
   if (teacher.noticesSlip(assignment, output)) return finish(teacher, assignment);
-  // After a single change that was never imported, the export can't rule out that somebody undid it.
+  // After a change that was never imported, the export can't rule out that somebody undid it.
   const unclear = /wasn't imported.*/.exec(output)?.[0] ?? '';
   const asked = students.filter(
     (one) => isWrong(one) && !editedByHand.has(one) && unclear.includes(one.last),

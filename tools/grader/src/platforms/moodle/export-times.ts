@@ -24,15 +24,20 @@ export class GradeTimes {
     return this.#msByText.get(this.#textIn(row));
   }
 
+  /** Like {@link msOf}, but returns `null` if the row has never had a grade or feedback. */
+  modifiedAt(row: TableRow): number | null | undefined {
+    return this.#textIn(row) === '-' ? null : this.msOf(row);
+  }
+
   /** True if the row has a time that we can't read. Moodle couldn't read it either, and would skip the row. */
   isUnreadable(row: TableRow): boolean {
     return !['', '-'].includes(this.#textIn(row)) && this.msOf(row) === undefined;
   }
 
-  /** Returns the row with its time in UTC. */
-  inUtc(row: TableRow): TableRow {
+  /** Returns the row with its time in UTC. A time after the download would let the row replace newer grades. */
+  inUtc(row: TableRow, downloadedMs: number): TableRow {
     const ms = this.msOf(row);
-    return ms === undefined ? row : { ...row, [this.#header]: formatUtc(ms) };
+    return ms === undefined ? row : { ...row, [this.#header]: formatUtc(Math.min(ms, downloadedMs)) };
   }
 
   #textIn(row: TableRow): string {

@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import { headerFor } from '../../read/lists/roster-columns.ts';
 import { BadGrading } from '../../formats/bad-grading.ts';
 import { GradeTimes } from './export-times.ts';
+import { checkZone } from './export-zone.ts';
 import { participantNumber, worksheetLayout, type WorksheetLayout } from './worksheet.ts';
 import type { SubmissionResult } from '../../formats/results.ts';
 import { meansWork, namesLab } from '../../reconcile/column-lab.ts';
@@ -40,7 +41,7 @@ function fillMoodleWorksheet(input: ExportInput): Exported {
   refuseOtherAssignment(book, input);
   const zone = zoneOfLists(input.results);
   const times = new GradeTimes(table.rows, gradedAt, zone);
-  const { rows, ...filled } = fillColumn(input, book, {
+  const { rows, arrivals, ...filled } = fillColumn(input, book, {
     header: grade,
     // A worksheet has one assignment, and its ids are unique to that assignment.
     key: 'Moodle',
@@ -51,7 +52,7 @@ function fillMoodleWorksheet(input: ExportInput): Exported {
     decimals: decimalsIn([most, ...table.rows.map((row) => row[grade] ?? '')]),
     isCapped: true,
     canDeduct: true,
-    modifiedAt: (row) => times.msOf(row),
+    modifiedAt: (row) => times.modifiedAt(row),
     whySkipped(row) {
       if (row[changeable] === LOCKED) return 'locked';
       return times.isUnreadable(row) ? 'unreadable-time' : undefined;
@@ -60,13 +61,12 @@ function fillMoodleWorksheet(input: ExportInput): Exported {
   // The worksheet has only a comment's plain text, and importing that would replace the formatted comment.
   const isSent = (header: string): boolean => !comments.includes(header);
   const titles = table.titles.filter((_, i) => isSent(table.headers[i] ?? ''));
-  const dated = rows.map((row) => times.inUtc(row));
+  const dated = rows.map((row) => times.inUtc(row, book.downloadedMs));
   const lines = [titles, ...linesOf(table.headers.filter(isSent), dated).slice(1)];
   const notes = [...filled.notes, ...notesOnLocks(book, changeable), SKIPS_ROWS];
+  // The zone matters only if we send a time back.
   if (rows.some((row) => times.msOf(row) !== undefined))
-    notes.push(
-      `The export reads the worksheet's times in ${zone}. Your Moodle profile must have that time zone.`,
-    );
+    notes.push(...checkZone({ book, times, zone, arrivals }, input.results));
   return { ...filled, notes, content: stringify(lines) };
 }
 

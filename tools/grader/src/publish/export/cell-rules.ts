@@ -30,8 +30,8 @@ export interface Target extends Column {
   readonly canDeduct?: boolean;
   /** True if its download has the points after that penalty. */
   readonly showsDeduction?: boolean;
-  /** When a row's grade or feedback last changed, if the platform says so. */
-  readonly modifiedAt?: (row: TableRow) => number | undefined;
+  /** When a row's grade or feedback last changed, if the platform says so. `null` means never. */
+  readonly modifiedAt?: (row: TableRow) => number | null | undefined;
   /** Why the platform would skip a row, whatever points it has. */
   readonly whySkipped?: (row: TableRow) => Skipped | undefined;
 }
@@ -149,7 +149,6 @@ const LEFT_ALONE: Readonly<Record<Refusal, Wording>> = {
   unclear: {
     reason: (students) =>
       `Left unchanged, because their last export wasn't imported, or somebody undid it: ${students}.`,
-    advice: TO_OVERWRITE,
   },
   lowered: {
     reason: (students) =>
@@ -196,10 +195,28 @@ const LEFT_ALONE: Readonly<Record<Refusal, Wording>> = {
   },
 };
 
+/** A student whose cell is left alone. */
+export interface LeftOut {
+  readonly id: string;
+  /** Their name, with the gradebook's points and ours. */
+  readonly text: string;
+}
+
+/** `--overwrite all` would also replace what people have typed for other students, so we spell out the ids. */
+function adviceOn(refusal: Refusal, students: readonly LeftOut[]): string | undefined {
+  if (refusal !== 'unclear') return LEFT_ALONE[refusal].advice;
+  const words = students.map(({ id }) => (/^[\w.-]+$/.test(id) ? id : `"${id}"`));
+  const flags = words.map((word) => `--overwrite ${word}`).join(' ');
+  return `If nobody undid these points, add: ${flags}`;
+}
+
 /** Names the students who are left out. Each piece of advice follows the reasons that it's for. */
-export function notesOnRefusals(left: ReadonlyMap<Refusal, readonly string[]>): string[] {
-  return [...Map.groupBy(left, ([refusal]) => LEFT_ALONE[refusal].advice)].flatMap(([advice, refusals]) => [
-    ...refusals.map(([refusal, students]) => LEFT_ALONE[refusal].reason(students.join(', '))),
+export function notesOnRefusals(left: ReadonlyMap<Refusal, readonly LeftOut[]>): string[] {
+  const byAdvice = Map.groupBy(left, ([refusal, students]) => adviceOn(refusal, students));
+  return [...byAdvice].flatMap(([advice, refusals]) => [
+    ...refusals.map(([refusal, students]) =>
+      LEFT_ALONE[refusal].reason(students.map(({ text }) => text).join(', ')),
+    ),
     ...(advice === undefined ? [] : [advice]),
   ]);
 }

@@ -2,6 +2,9 @@
  * An export may replace only what Lockstep wrote. We never see an import, so we remember the last export of each cell,
  * and compare it with the next download of the gradebook.
  *
+ * A cell that still has its former points may have missed the import, or a person may have undone the import. We write it
+ * again only if the download proves that nobody has touched it.
+ *
  * A cell without points says nothing about work that came later. So we also remember which work each cell was for.
  */
 import { writeWhole } from '@lockstep/files';
@@ -10,26 +13,29 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { BadGrading } from '../../formats/bad-grading.ts';
+import { MINUTE_MS } from '../../platforms/lateness.ts';
 import { readText } from '../../formats/tables.ts';
 
 const FILE = 'exports.json';
 const VERSION = 'lockstep-exports/1';
 
-const cellSchema = z.strictObject({
+const cellSchema = z.object({
   column: z.string(),
   student: z.string(),
   /** Identifies the download that was filled in. */
   download: z.string(),
-  /** Counts a folder's exports. This one was the first to write the latest value. */
-  export: z.int(),
+  /** That download is no newer than this. */
+  downloadedMs: z.number().exactOptional(),
   atMs: z.number(),
   /** The download's points, or `null` for an empty cell. */
   before: z.number().nullable(),
+  /** The download's time of the last change, or `null` for none. Absent unless any import would change that time. */
+  modifiedMs: z.number().nullable().exactOptional(),
   /** All values that were exported for that download, oldest first. Any of those files may have been imported. */
   written: z.array(z.number()),
   /** Identifies the student's work at that time, or is `null` if there was none. */
   work: z.string().nullable().exactOptional(),
-  /** If the cell still holds `before`, that may be only because the export hasn't reached it. */
+  /** False if `before` is a person's, and only `--overwrite` let us replace it. */
   isPending: z.boolean(),
 });
 
@@ -64,10 +70,12 @@ export interface DownloadedColumn {
   readonly column: string;
   /** Differs for each download, even if the contents are equal. */
   readonly download: string;
+  /** The download is no newer than this. */
+  readonly downloadedMs: number;
   /** Each student's points, or `null` for an empty cell. */
   readonly points: ReadonlyMap<string, number | null>;
-  /** When each student's grade or feedback last changed, if the platform says so. */
-  readonly modifiedMs: ReadonlyMap<string, number>;
+  /** When each student's grade or feedback last changed, to the minute, if the platform says so. `null` means never. */
+  readonly modifiedMs: ReadonlyMap<string, number | null>;
   /** How many decimals the platform shows. */
   readonly decimals: number;
 }
@@ -97,30 +105,25 @@ const ATTEMPTS_MS = 15 * 60_000;
 export class ColumnHistory {
   readonly #now: DownloadedColumn;
   readonly #nowMs = Date.now();
-  readonly #export: number;
   readonly #otherColumns: ExportHistory;
   readonly #cells: Map<string, WrittenCell>;
-  /** For each earlier export, how many of its changes haven't arrived. */
-  readonly #waiting = new Map<number, number>();
-  /** For each earlier export, its changes that have arrived. One is enough to prove that the file was imported. */
-  readonly #arrived: ReadonlyMap<number, readonly WrittenCell[]>;
 
   constructor(history: ExportHistory, now: DownloadedColumn) {
     this.#now = now;
-    this.#export = history.reduce((last, cell) => Math.max(last, cell.export), 0) + 1;
     this.#otherColumns = history.filter(({ column }) => column !== now.column);
     const own = history.filter(({ column }) => column === now.column);
-    const changes = own.filter(
-      ({ before, written }) => written.length > 0 && !this.#shows(before, written.at(-1)),
-    );
-    const hasArrived = ({ student, written }: WrittenCell): boolean =>
-      this.#shows(now.points.get(student), written.at(-1));
-    this.#arrived = Map.groupBy(changes.filter(hasArrived), (cell) => cell.export);
-    for (const cell of changes.filter(({ student, before }) => now.points.get(student) === before))
-      this.#waiting.set(cell.export, (this.#waiting.get(cell.export) ?? 0) + 1);
-    const isPending = (cell: WrittenCell): boolean =>
-      cell.isPending && (!this.#arrived.has(cell.export) || this.#wasSkipped(cell));
-    this.#cells = new Map(own.map((cell) => [cell.student, { ...cell, isPending: isPending(cell) }]));
+    this.#cells = new Map(own.map((cell) => [cell.student, cell]));
+  }
+
+  /** The students whose cells have taken our points since an earlier download, each with that download's time. */
+  get arrivals(): Map<string, number> {
+    const arrivals = new Map<string, number>();
+    for (const { student, before, written, downloadedMs } of this.#cells.values()) {
+      const isOurs = (shown: number | null | undefined): boolean => this.#shows(shown, written.at(-1));
+      const hasArrived = !isOurs(before) && isOurs(this.#now.points.get(student));
+      if (hasArrived && downloadedMs !== undefined) arrivals.set(student, downloadedMs);
+    }
+    return arrivals;
   }
 
   /** True if this download was already filled in a while ago. It then lacks whatever people have typed since. */
@@ -145,12 +148,9 @@ export class ColumnHistory {
     if (last === undefined || last.written.length === 0) return shown === null ? 'write' : 'foreign';
     // A person may have typed the rounded number, and we have nothing new to write.
     if (last.written.every((one) => one === points) && this.#shows(shown, points)) return 'same';
-    if (last.written.some((one) => this.#shows(shown, one))) return 'write';
-    if (shown !== last.before || !last.isPending) return 'changed';
-    if (this.#wasSkipped(last)) return 'write';
-    // People undo a single change by hand, but hardly every change of an export.
-    const isUnimported = last.download === this.#now.download || (this.#waiting.get(last.export) ?? 0) > 1;
-    return isUnimported || shown === null ? 'write' : 'unclear';
+    if (this.#shows(shown, last.written.at(-1))) return 'write';
+    if (shown === last.before && last.isPending) return this.#isUntouched(last) ? 'write' : 'unclear';
+    return last.written.some((one) => this.#shows(shown, one)) ? 'unclear' : 'changed';
   }
 
   /** True if the cell has these points, and no export of this download can have changed it since. */
@@ -193,32 +193,33 @@ export class ColumnHistory {
       this.#set(student, { written: [], work: null, isPending: false });
   }
 
-  /**
-   * True if the cell still has what it had before our export, and hasn't been touched since that file's import. So the
-   * import skipped it, as Moodle does after a new comment. A person who undid the import would have left a later time.
-   */
-  #wasSkipped(cell: WrittenCell): boolean {
-    const { points, modifiedMs } = this.#now;
-    const ownMs = modifiedMs.get(cell.student);
-    if (ownMs === undefined || points.get(cell.student) !== cell.before) return false;
-    // The import has stamped the rows that it took. If it took none, only the time of the export is known.
-    const stamps = (this.#arrived.get(cell.export) ?? []).flatMap(
-      ({ student }) => modifiedMs.get(student) ?? [],
-    );
-    const importMs = stamps.length > 0 ? Math.min(...stamps) : cell.atMs + ATTEMPTS_MS;
-    return ownMs <= importMs;
+  /** True if this is the download that we filled in, or if the cell's time of the last change is still the same. */
+  #isUntouched({ student, download, modifiedMs }: WrittenCell): boolean {
+    if (download === this.#now.download) return true;
+    return modifiedMs !== undefined && modifiedMs === this.#now.modifiedMs.get(student);
+  }
+
+  /** Returns the cell's time of the last change, unless an import and its undoing could leave that time as it is. */
+  #timeBeforeImport(student: string): number | null | undefined {
+    const last = this.#cells.get(student);
+    // The first file of this download may be the one that was imported.
+    if (last?.download === this.#now.download) return last.modifiedMs;
+    const ms = this.#now.modifiedMs.get(student);
+    const isThisMinute = typeof ms === 'number' && this.#nowMs < ms + MINUTE_MS;
+    return isThisMinute ? undefined : ms;
   }
 
   #set(student: string, cell: Pick<WrittenCell, 'written' | 'work' | 'isPending'>): void {
-    const { column, download, points } = this.#now;
-    const before = points.get(student) ?? null;
+    const { column, download, downloadedMs, points } = this.#now;
+    const modifiedMs = this.#timeBeforeImport(student);
     this.#cells.set(student, {
       column,
       student,
       download,
-      export: this.#export,
+      downloadedMs,
       atMs: this.#nowMs,
-      before,
+      before: points.get(student) ?? null,
+      ...(modifiedMs !== undefined && { modifiedMs }),
       ...cell,
     });
   }

@@ -22,6 +22,7 @@ import {
   obstacleToImport,
   pointsIn,
   verdictOn,
+  type LeftOut,
   type Refusal,
   type Target,
 } from './cell-rules.ts';
@@ -44,6 +45,8 @@ export interface Filled {
   readonly changes: readonly GradebookChange[];
   readonly notes: readonly string[];
   readonly history: ExportHistory;
+  /** See {@link ColumnHistory.arrivals}. */
+  readonly arrivals: ReadonlyMap<string, number>;
 }
 
 /** Puts the settled grades into a column. Throws {@link BadGrading}. */
@@ -52,10 +55,11 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
   const { results, notes } = resultsFor(input, target);
   const { byEntry, unknown } = match(input, book, byMember(results));
   const history = historyOf(input, book, target);
+  const { arrivals } = history;
   const isOverwritten = overwrittenIn(book, input.overwrite);
   const filled = new Map<number, string>();
   const changes: GradebookChange[] = [];
-  const left = new Map<Refusal, string[]>();
+  const left = new Map<Refusal, LeftOut[]>();
   const doubted: RosterEntry[] = [];
   for (const entry of book.roster) {
     const result = byEntry.get(entry);
@@ -86,9 +90,8 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
       changes.push({ ...change, after: String(grade.points) });
     } else if (verdict === 'same') changes.push({ ...change, after: before });
     else {
-      left
-        .getOrInsert(verdict, [])
-        .push(`${student} (${entry.id}: ${before || '–'}, Lockstep: ${grade.points})`);
+      const text = `${student} (${entry.id}: ${before || '–'}, Lockstep: ${grade.points})`;
+      left.getOrInsert(verdict, []).push({ id: entry.id, text });
       changes.push(change);
     }
   }
@@ -105,10 +108,11 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
     const points = filled.get(i);
     return points === undefined ? [] : [{ ...row, [target.header]: points }];
   });
-  return { rows, changes, notes, history: history.history };
+  return { rows, changes, notes, history: history.history, arrivals };
 }
 
-function rowOf({ table }: Gradebook, { rows: [first = 0] }: RosterEntry): TableRow {
+/** Returns a student's first row. */
+export function rowOf({ table }: Gradebook, { rows: [first = 0] }: RosterEntry): TableRow {
   return table.rows[first] ?? {};
 }
 
@@ -118,17 +122,25 @@ function historyOf(
   book: Gradebook,
   { key: column, header, decimals = 2, modifiedAt }: Target,
 ): ColumnHistory {
-  const { file, roster, download } = book;
+  const { file, roster, download, downloadedMs } = book;
   const points = new Map<string, number | null>();
-  const modifiedMs = new Map<string, number>();
+  const modifiedMs = new Map<string, number | null>();
   for (const entry of roster) {
     const row = rowOf(book, entry);
     const shown = pointsIn(row[header] ?? '');
     if (shown !== undefined) points.set(entry.id, shown);
     const ms = modifiedAt?.(row);
-    if (ms !== undefined) modifiedMs.set(entry.id, ms);
+    // A reopened attempt doesn't show what became of the former attempt's grade.
+    if (ms !== undefined && entry.presence?.state !== 'reopened') modifiedMs.set(entry.id, ms);
   }
-  const history = new ColumnHistory(earlier, { column, download, points, modifiedMs, decimals });
+  const history = new ColumnHistory(earlier, {
+    column,
+    download,
+    downloadedMs,
+    points,
+    modifiedMs,
+    decimals,
+  });
   if (history.isStale)
     throw new BadGrading(
       `${file} is older than your last export, so it lacks any points that were changed since. Download the ` +

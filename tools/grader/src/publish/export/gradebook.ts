@@ -42,6 +42,8 @@ export class Gradebook {
   readonly roster: Roster;
   /** Differs for each download, even if the contents are equal. */
   readonly download: string;
+  /** The download is no newer than this. It may be older, because copying a file gives it a new time. */
+  readonly downloadedMs: number;
   readonly #input: ExportInput;
 
   /** @param found the columns that the platform's layout shows. Those of the settings come first. */
@@ -54,8 +56,10 @@ export class Gradebook {
     const columns = { id: headersOf('id'), name: headersOf('name'), email: headersOf('email') };
     const times = { handedIn: headersOf('handedIn') };
     this.roster = parseRoster(file, table, { ...columns, ...times }, true).roster;
+    const { mtimeMs } = statSync(file);
+    this.downloadedMs = Math.min(mtimeMs, Date.now());
     this.download = createHash('sha256')
-      .update(JSON.stringify([statSync(file).mtimeMs, table.rows]))
+      .update(JSON.stringify([mtimeMs, table.rows]))
       .digest('hex')
       .slice(0, 16);
   }
