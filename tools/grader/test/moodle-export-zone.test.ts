@@ -102,6 +102,10 @@ describe('our own import', () => {
     expect(() => regrade('11:38', '11:38', '14:50')).toThrow(IMPOSSIBLE);
   });
 
+  test('shows no zone if it seems earlier than any zone explains', () => {
+    expect(regrade('01:00', '01:00', '01:00').notes.join()).toContain(REMINDER);
+  });
+
   test("isn't confused with one student whom a person gave the same points", () => {
     expect(regrade('11:38', '14:38', '14:38').content).toContain('2027-01-09 19:38:00 UTC');
   });

@@ -220,7 +220,12 @@ export const IN_GRADEBOOKS: readonly Stop[] = [
     flags('--column Lab', /--lab \w+/),
   ],
   ['Give it with --out-of', into('canvas', CANVAS.replace('10', '')), flags(/such as (--out-of \d+)/)],
-  ['is older than your last export', [into('canvas', CANVAS), once, anHourLater], { [BOOK]: CANVAS }],
+  [
+    'is older than your last export',
+    [into('canvas', CANVAS), once, anHourLater],
+    // The first file was never imported, and Canvas can't show that.
+    [{ [BOOK]: CANVAS }, flags('--overwrite ann --overwrite bob')],
+  ],
   [
     'belong to the same student',
     [

@@ -15,8 +15,10 @@ import type { GradeTimes } from './export-times.ts';
 
 /** Two zones differ by a multiple of this. */
 const STEP_MS = 15 * MINUTE_MS;
-/** The offsets from UTC that a zone may have, from -12 to +14 hours. */
-const OFFSETS_MS = Array.from({ length: 26 * 4 + 1 }, (_, i) => i * STEP_MS - 12 * HOUR_MS);
+/** No zone is further behind UTC. */
+const WESTERNMOST_MS = -12 * HOUR_MS;
+/** The offsets from UTC that a zone may have. They span 26 hours. */
+const OFFSETS_MS = Array.from({ length: 26 * 4 + 1 }, (_, i) => WESTERNMOST_MS + i * STEP_MS);
 /** Allows for Moodle's missing seconds, and for a clock that is a little off. */
 const SLACK_MS = 5 * MINUTE_MS;
 
@@ -52,13 +54,16 @@ function hasGradeAfterDownload({ book, times }: Reading): boolean {
   return book.table.rows.some((row) => (times.msOf(row) ?? -Infinity) > book.downloadedMs + SLACK_MS);
 }
 
-/** A later comment moves a row's time, and a person may have typed the same points before us. So most rows decide. */
-function hasImportsBeforeExport({ book, times, arrivals }: Reading): boolean {
+/** True if our imports seem too early, by an amount that a zone further west explains. */
+function hasImportsBeforeExport({ book, times, zone, arrivals }: Reading): boolean {
   const tooEarly = book.roster.filter((entry) => {
     const [ms, earliestMs] = [times.msOf(rowOf(book, entry)), arrivals.get(entry.id)];
-    return ms !== undefined && earliestMs !== undefined && ms < earliestMs - SLACK_MS;
+    if (ms === undefined || earliestMs === undefined) return false;
+    const earlyMs = earliestMs - ms;
+    return earlyMs > SLACK_MS && earlyMs <= offsetAt(ms, zone) - WESTERNMOST_MS;
   });
-  return tooEarly.length > arrivals.size / 2;
+  // One row proves nothing: a person may have typed the same points before us. A zone moves them all.
+  return tooEarly.length > Math.max(1, arrivals.size / 2);
 }
 
 /** A duration such as `2 hours late` is the same in every zone. Added to the due date, it gives the true time. */
