@@ -74,7 +74,7 @@ Bo Berg,bob,S,3,,,60,12
   });
 
   // The first export may have been imported and edited since, and an old gradebook can't show that.
-  test('is asked for anew by a second export after 15 minutes, and then gives the same file', async () => {
+  test('is asked for anew by a second export after 15 minutes, and then names the flags for the same file', async () => {
     await grades();
     const first = await imported();
     vi.useFakeTimers({ toFake: ['Date'] }).advanceTimersByTime(16 * 60_000);
@@ -83,7 +83,10 @@ Bo Berg,bob,S,3,,,60,12
       isAsked('Download the gradebook again'),
       { 'roster.csv': GRADEBOOK },
     ]);
-    expect(await imported()).toEqual(first);
+    // Canvas doesn't show whether the first file was never imported, or somebody cleared its points.
+    const flags = '--overwrite ann --overwrite bob';
+    expect((await teacher.succeeds(TO_CANVAS)).err).toContain(flags);
+    expect(await imported(flags)).toEqual(first);
   });
 });
 

@@ -2,8 +2,8 @@
  * An export may replace only what Lockstep wrote. We never see an import, so we remember the last export of each cell,
  * and compare it with the next download of the gradebook.
  *
- * A cell that still has its former points may have missed the import, or a person may have undone the import. We write it
- * again only if the download proves that nobody has touched it.
+ * A cell that still has its former points may have missed the import, or a person may have undone the import. We
+ * write it again only if the download proves that nobody has touched it.
  *
  * A cell without points says nothing about work that came later. So we also remember which work each cell was for.
  */
