@@ -287,6 +287,27 @@ export const HOLDS: readonly Held[] = [
     10,
   ],
   ['draft', 'override the total with 0', withStatus('Draft (not submitted)'), override(0), 0],
+  [
+    'draft',
+    'Download the class list again',
+    withStatus('No submission'),
+    withStatus('Submitted for grading'),
+    10,
+  ],
+  [
+    'marked-late',
+    'If that time counts, list it',
+    [
+      GRADED,
+      { 'class/bob/raft.ts': codeOf('new') },
+      typed(A_DAY_LATE),
+      scripted((_, name) => (name === 'bob' ? 'not-implemented' : undefined)),
+      GRADED,
+      { 'class/bob/raft.ts': codeOf('bob') },
+    ],
+    typed(PUNCTUAL),
+    10,
+  ],
   ['marked-late', 'List the time in a column "handed in"', [LATE_ON_CANVAS, NO_TIME], typed(A_DAY_LATE), 9],
   ['marked-late', 'Check the time in the column', LATE_ON_CANVAS, typed(A_DAY_LATE), 9],
   [
@@ -296,7 +317,7 @@ export const HOLDS: readonly Held[] = [
     lateOnMoodle('10:00 AM', '1:00 PM'),
     9,
   ],
-  ['no-time', 'List the times in a column "handed in"', NO_TIME, typed(PUNCTUAL), 10],
+  ['no-time', 'List any other times in a column "handed in"', NO_TIME, typed(PUNCTUAL), 10],
   [
     'disputed-lateness',
     'due date on Gradescope in a column "extension"',

@@ -2,7 +2,7 @@
 import type { SubmissionResult } from '@lockstep/grader';
 import { parse } from 'csv-parse/sync';
 import type { Folder } from './folder.ts';
-import { uploadAt, type Assignment, type Upload, type Work } from './history.ts';
+import { isAway, isReopened, uploadAt, type Assignment, type Upload, type Work } from './history.ts';
 import { loginOf, type Site } from './site.ts';
 import { countingUpload, deadlineOf, truthOf, type Case } from './truth.ts';
 
@@ -36,10 +36,10 @@ export class Events {
 export class Audit {
   /** The upload that each student was last graded with. */
   readonly graded = new Map<Work, Upload | undefined>();
+  /** The upload of each student whose last settled grade had points. */
+  readonly hadPoints = new Map<Work, Upload | undefined>();
   /** The upload that each override was first graded with. */
   readonly #overridden = new Map<Work, Upload | undefined>();
-  /** The work whose last settled grade had points. */
-  readonly #hadPoints = new Set<Work>();
   readonly #site: Site;
   readonly #folder: Folder;
   readonly #events: Events;
@@ -70,13 +70,27 @@ export class Audit {
   #noteUpload(one: Case, now: number): Upload | undefined {
     const { term, assignment, work } = one;
     const workAt = this.#folder.workAt(assignment);
-    const isDownloaded = workAt < work.student.leavesAt || term.platform === 'Git';
+    const isDownloaded =
+      (!isAway(work.student, workAt) && !isReopened(work, workAt)) || term.platform === 'Git';
     if (isDownloaded) this.graded.set(work, countingUpload(one, workAt, now));
     if (work.override !== undefined && work.override.at <= now)
       this.#overridden.getOrInsert(work, this.graded.get(work));
     // No file shows what a student uploaded between the last download and leaving.
-    if (work.student.leavesAt <= now) return this.graded.get(work);
-    return countingUpload(one, this.#folder.seenAt(assignment), now);
+    const seenAt = this.#folder.seenAt(assignment);
+    if (isAway(work.student, now) || isAway(work.student, seenAt)) return this.graded.get(work);
+    return countingUpload(one, seenAt, now);
+  }
+
+  /** Code that the teacher has put back may be held. If it's settled, it must have its own time. */
+  checkPutBack(one: Settled, rows: readonly SubmissionResult[], now: number): void {
+    const row = rows.find((other) => belongsTo(other, one.work));
+    const { inResults } = truthOf(one, one.upload, now);
+    this.#events.all.push('drawn: an upload that is put back');
+    if (row?.status === 'graded' && row.points !== inResults)
+      throw new Fault(
+        'wrong grade',
+        `${about(one, now)} has ${row.points} for code that was put back, not ${inResults}.`,
+      );
   }
 
   #checkGrade(one: Settled, { points, late }: SubmissionResult, now: number): void {
@@ -87,8 +101,8 @@ export class Audit {
       throw new Fault('undecided grade', `${about(one, now)} has ${points}, but ${open}.`);
     if (points !== inResults)
       throw new Fault('wrong grade', `${about(one, now)} has ${points}, not ${inResults}.`);
-    if (points > 0) this.#hadPoints.add(work);
-    else this.#hadPoints.delete(work);
+    if (points > 0) this.hadPoints.set(work, upload);
+    else this.hadPoints.delete(work);
 
     const { due } = assignment;
     this.#events.add('settled', {
@@ -100,6 +114,7 @@ export class Audit {
       'an extension': work.extension !== undefined,
       'a standing extension': work.student.standingDays > 0,
       'a later section': work.student.isInLaterSection,
+      'a student who has returned': work.student.returnsAt <= now,
       'a newcomer': work.student.joinsAt > 0,
       'a change of the clocks': late !== undefined && due.offset !== due.add({ days: late.days }).offset,
     });
@@ -112,7 +127,7 @@ export class Audit {
       return isForOtherWork ? 'the override was for other work' : undefined;
     }
     if (upload === undefined && !this.#folder.confirmed.has(work)) return 'nobody confirmed the missing work';
-    if (upload?.quality === 'broken' && this.#hadPoints.has(work)) return 'a broken upload replaced points';
+    if (upload?.quality === 'broken' && this.hadPoints.has(work)) return 'a broken upload replaced points';
     return undefined;
   }
 
@@ -154,7 +169,8 @@ export class Audit {
     const isNewerThanFiles = term.platform === 'Moodle' && uploadedAt > filesAt;
     const download = assignment.sessions.find(({ at }) => at === this.#folder.workAt(assignment));
     const isLacking = download?.lacks === one.work.student;
-    return mayLoseTwice || isNewerThanFiles || isLacking || this.#site.hasMistake;
+    const isWithdrawn = isReopened(one.work, now);
+    return mayLoseTwice || isNewerThanFiles || isLacking || isWithdrawn || this.#site.hasMistake;
   }
 
   /** The export `csv` has the points of the settled grades, and no others. */

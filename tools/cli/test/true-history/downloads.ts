@@ -1,7 +1,7 @@
 /* Derives each platform's files from the history. */
 import { createHash } from 'node:crypto';
 import { deflateSync } from 'node:zlib';
-import { commitsOf, DAY, HOUR, isEnrolled, MINUTE, SECOND, uploadAt } from './history.ts';
+import { commitsOf, DAY, HOUR, isEnrolled, isReopened, MINUTE, SECOND, uploadAt } from './history.ts';
 import type { Assignment, Student, Term, Upload } from './history.ts';
 import { canvasColumn, canvasId, emailOf, loginOf, moodleId, type Site } from './site.ts';
 import { POSSIBLE, type Case } from './truth.ts';
@@ -119,10 +119,13 @@ function moodleDuration(ms: number): string {
 function moodleWorksheet(site: Site, assignment: Assignment, at: number): string {
   const timeOf = (time: number | undefined): string => moodleTime(time, site.profileZone);
   const lineOf = (one: Case): string => {
-    const [{ student }, upload, entry] = [one.work, uploadAt(one.work, at), site.entryOf(one, at)];
+    const [{ student }, entry] = [one.work, site.entryOf(one, at)];
+    const reopenedAt = isReopened(one.work, at) ? one.work.reopenedAt : undefined;
+    const upload = reopenedAt === undefined ? uploadAt(one.work, at) : undefined;
+    const withoutUpload = reopenedAt === undefined ? 'No submission' : 'Reopened';
     const lateBy = site.lateBy(one, upload);
     const status = [
-      upload === undefined ? 'No submission' : 'Submitted for grading',
+      upload === undefined ? withoutUpload : 'Submitted for grading',
       ...(lateBy > 0 ? [`${moodleDuration(lateBy)} late`] : []),
       ...(entry === undefined ? [] : ['Graded']),
       ...(site.isExtended(one)
@@ -131,7 +134,9 @@ function moodleWorksheet(site: Site, assignment: Assignment, at: number): string
     ];
     const who = [`Participant ${moodleId(one)}`, fullName(student), emailOf(student), status.join(' - ')];
     const grade = [entry?.points.toFixed(2) ?? '', POSSIBLE.toFixed(2), 'Yes'];
-    return [...who, ...grade, timeOf(upload?.at), timeOf(entry?.at), ''].map((cell) => `"${cell}"`).join();
+    return [...who, ...grade, timeOf(upload?.at ?? reopenedAt), timeOf(entry?.at), '']
+      .map((cell) => `"${cell}"`)
+      .join();
   };
   return table(
     'Identifier,Full name,Email address,Status,Grade,Maximum grade,Grade can be changed,' +

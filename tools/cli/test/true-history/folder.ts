@@ -1,10 +1,10 @@
 /* The teacher's folder: the downloads, and the lists and settings that they type. */
 import { zipSync } from 'fflate';
-import { mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { cloneOf, DOWNLOADS, localTime, table, type Downloads, type Files } from './downloads.ts';
-import { isEnrolled, SECTION_DAYS, uploadAt } from './history.ts';
-import type { Assignment, Session, Student, Term, Work } from './history.ts';
+import { cloneOf, codeOf, DOWNLOADS, localTime, table, type Downloads, type Files } from './downloads.ts';
+import { isEnrolled, isReopened, SECTION_DAYS, uploadAt } from './history.ts';
+import type { Assignment, Session, Student, Term, Upload, Work } from './history.ts';
 import { emailOf, loginOf, type Site } from './site.ts';
 import { isGrantedOnPlatform, PENALTY } from './truth.ts';
 
@@ -74,13 +74,24 @@ export class Folder {
       const upload = uploadAt(one.work, at);
       // If no file has ever shown the work, no grader can miss it.
       const isLacking = one.work.student === lacks && uploadAt(one.work, firstAt) !== undefined;
-      return upload === undefined || isLacking ? [] : [{ ...one, upload }];
+      return upload === undefined || isLacking || isReopened(one.work, at) ? [] : [{ ...one, upload }];
     });
     const files = Object.entries(this.#downloads.work(this.#site, class_));
     const zip = zipSync(Object.fromEntries(files.map(([name, text]) => [name, Buffer.from(text)])), {
       level: 0,
     });
     this.#save(path, zip, at);
+  }
+
+  /** Copies an upload's code over another's, in the folders that the grader has unpacked. Returns a step that undoes it. */
+  putBack(assignment: Assignment, earlier: Upload, newer: Upload): () => void {
+    const unpacked = globSync(`${this.workOf(assignment)}.unpacked/**/*toy.ts`, { cwd: this.#path });
+    const files = unpacked.filter((file) => this.read(file) === codeOf(newer));
+    const fillWith = (upload: Upload): void => {
+      for (const file of files) writeFileSync(this.in(file), codeOf(upload));
+    };
+    fillWith(earlier);
+    return () => fillWith(newer);
   }
 
   /** Downloads the class list and the assignment's list. Without such a list, Canvas's times are typed. */

@@ -32,6 +32,7 @@ export interface Student {
   readonly standingDays: number;
   readonly joinsAt: number;
   readonly leavesAt: number;
+  readonly returnsAt: number;
 }
 
 /** An upload or a commit. Its number is unique in the term. */
@@ -46,6 +47,8 @@ export interface Work {
   readonly student: Student;
   readonly uploads: readonly Upload[];
   readonly extension?: { readonly days: number; readonly at: number; readonly isOnPlatform: boolean };
+  /** From then until the next upload, Moodle's files lack the earlier attempt. */
+  readonly reopenedAt?: number;
   readonly override?: { readonly points: number; readonly at: number };
 }
 
@@ -56,6 +59,8 @@ export interface Session {
   /** A student whose work the download lacks. */
   readonly lacks: Student | undefined;
   readonly confirmsMissing: boolean;
+  /** True if the teacher tries the earlier code in place of a newer upload that earns nothing. */
+  readonly putsBack: boolean;
 }
 
 /** An assignment, from its uploads to its last regrade. */
@@ -78,10 +83,17 @@ export interface Term extends Rules {
 }
 
 class Dice {
+  readonly #seed: string;
   readonly #random: ReturnType<typeof makeRandom>;
 
   constructor(seed: string) {
+    this.#seed = seed;
     this.#random = makeRandom(seed);
+  }
+
+  /** Separate dice for one event, so that drawing it changes nothing else in a seed's term. */
+  for(event: string): Dice {
+    return new Dice(`${this.#seed} ${event}`);
   }
 
   below(limit: number): number {
@@ -134,6 +146,7 @@ function drawRules(dice: Dice, seed: number): Rules {
 function drawStudent(dice: Dice, rules: Rules, name: string, number: number, firstDue: number): Student {
   const move = number < 2 ? 'stays' : dice.oneOf(['stays', 'stays', 'stays', 'joins', 'leaves']);
   const movesAt = firstDue + dice.oneOf([4, 11]) * DAY;
+  const returns = move === 'leaves' && dice.for(`${name} returns`).chance(0.5);
   return {
     name,
     number,
@@ -141,6 +154,7 @@ function drawStudent(dice: Dice, rules: Rules, name: string, number: number, fir
     standingDays: number > 0 && dice.chance(0.15) ? 1 : 0,
     joinsAt: move === 'joins' ? movesAt : -Infinity,
     leavesAt: move === 'leaves' ? movesAt : Infinity,
+    returnsAt: returns ? movesAt + 2 * DAY : Infinity,
   };
 }
 
@@ -158,8 +172,11 @@ function drawAssignment(
     downloads: i === 0 ? 'both' : dice.oneOf(['both', 'both', 'both', 'work', 'list']),
     lacks: i > 0 && rules.platform !== 'Git' && dice.chance(0.1) ? dice.oneOf(students.slice(2)) : undefined,
     confirmsMissing: dice.chance(0.5),
+    putsBack: rules.platform !== 'Git' && dice.for(`put back ${number} ${i}`).chance(0.5),
   }));
-  const works = students.map((student) => drawWork(dice, rules, student, number, due));
+  const works = students
+    .map((student) => drawWork(dice, rules, student, number, due))
+    .map((work) => withLaterAttempt(dice.for(`attempt ${number} ${work.student.name}`), rules, work, due));
   return { name: `lab${number}`, number, due, works, sessions };
 }
 
@@ -203,9 +220,34 @@ function drawWork(
   };
 }
 
+/** After Moodle has reopened their attempt, or after a return to the class, a student may upload again. */
+function withLaterAttempt(dice: Dice, rules: Rules, work: Work, due: Temporal.ZonedDateTime): Work {
+  const { student, uploads, override } = work;
+  const [first, second] = uploads;
+  if (first === undefined || second !== undefined || student.number < 2) return work;
+  const dueAt = due.epochMilliseconds;
+  const [reopenedAt, at] = [dueAt + 3.75 * DAY, dueAt + 6.5 * DAY];
+  const reopens = rules.platform === 'Moodle' && override === undefined && dice.chance(0.25);
+  const hasReturned = dueAt < student.returnsAt && student.returnsAt < at;
+  const uploadsAgain = (reopens || hasReturned) && isEnrolled(student, at) && dice.chance(0.7);
+  const later: Upload = { number: first.number + 1, at, quality: dice.oneOf(['right', 'broken']) };
+  return { ...work, ...(reopens && { reopenedAt }), uploads: uploadsAgain ? [first, later] : uploads };
+}
+
 /** True if the student is in the class at that time. */
-export function isEnrolled({ joinsAt, leavesAt }: Student, at: number): boolean {
-  return joinsAt <= at && at < leavesAt;
+export function isEnrolled(student: Student, at: number): boolean {
+  return student.joinsAt <= at && !isAway(student, at);
+}
+
+/** True if the student has left the class, and hasn't returned. */
+export function isAway({ leavesAt, returnsAt }: Student, at: number): boolean {
+  return leavesAt <= at && at < returnsAt;
+}
+
+/** True if the student's attempt was reopened, and has no upload yet. */
+export function isReopened(work: Work, at: number): boolean {
+  const { reopenedAt = Infinity } = work;
+  return reopenedAt <= at && (uploadAt(work, at)?.at ?? 0) < reopenedAt;
 }
 
 /** Returns a student's last upload until that time. */

@@ -1,6 +1,6 @@
 /* The platform as the teacher has set it up: its deadlines, its gradebook, and what an import does there. */
 import { parse } from 'csv-parse/sync';
-import { isEnrolled, MINUTE, uploadAt } from './history.ts';
+import { isEnrolled, isReopened, MINUTE, uploadAt } from './history.ts';
 import type { Assignment, Student, Term, Upload, Work } from './history.ts';
 import { afterPenalty, deadlineOf, isGrantedOnPlatform, type Case } from './truth.ts';
 
@@ -62,8 +62,8 @@ export class Site {
   /** Returns a student's imported points. On Moodle, a new attempt has none yet. */
   entryOf({ work }: Case, now: number): Entry | undefined {
     const entry = this.#entries.get(work);
-    const isReopened = this.term.platform === 'Moodle' && (uploadAt(work, now)?.at ?? 0) > (entry?.at ?? 0);
-    return isReopened ? undefined : entry;
+    const attemptAt = (isReopened(work, now) ? work.reopenedAt : uploadAt(work, now)?.at) ?? 0;
+    return this.term.platform === 'Moodle' && attemptAt > (entry?.at ?? 0) ? undefined : entry;
   }
 
   /** Returns the points that a student sees. */

@@ -9,7 +9,16 @@ import { UsageError } from '../../src/terminal/exit.ts';
 import { quietIo } from '../run-cli.ts';
 import { Audit, belongsTo, Fault, type Events, type Settled } from './audit.ts';
 import { Folder } from './folder.ts';
-import { DAY, isEnrolled, type Assignment, type Session, type Term, type Work } from './history.ts';
+import {
+  DAY,
+  isAway,
+  isEnrolled,
+  isReopened,
+  type Assignment,
+  type Session,
+  type Term,
+  type Work,
+} from './history.ts';
 import { canvasId, Site } from './site.ts';
 import { countingUpload, deadlineOf, type Case } from './truth.ts';
 
@@ -51,13 +60,14 @@ export class Teacher {
 
   #noteSession({ works }: Assignment, { at, downloads, lacks }: Session): void {
     const isOverriddenLeaver = ({ student, override }: Work): boolean =>
-      override !== undefined && student.leavesAt < at;
+      override !== undefined && isAway(student, at);
     this.#events.add('drawn', {
       'a regrade with new work only': downloads === 'work',
       'a regrade with new lists only': downloads === 'list',
       'a download that lacks a student': lacks !== undefined,
       'a profile in another zone': this.#site.profileZone !== this.#term.zone,
       'an override of a student who has left': works.some(isOverriddenLeaver),
+      'a reopened attempt': works.some((work) => isReopened(work, at)),
     });
   }
 
@@ -68,9 +78,25 @@ export class Teacher {
       rows = await this.#grade(assignment);
       settled = this.#audit.checkGrades(assignment, rows, this.#now);
     }
+    if (session.putsBack) await this.#tryEarlierCode(assignment, rows);
     for (const { holds: [first] = [] } of rows)
       this.#events.all.push(first === undefined ? 'settled' : `held: ${first.reason}`);
     await this.#giveBack(assignment, settled);
+  }
+
+  /** Follows the advice for an upload that earns nothing, and then restores the download. */
+  async #tryEarlierCode(assignment: Assignment, rows: Rows): Promise<void> {
+    for (const work of assignment.works) {
+      const [upload, newer] = [this.#audit.hadPoints.get(work), this.#audit.graded.get(work)];
+      const { holds = [] } = rows.find((row) => belongsTo(row, work)) ?? {};
+      if (!upload || !newer || holds.every(({ reason }) => reason !== 'broken-upload')) continue;
+
+      const restore = this.#folder.putBack(assignment, upload, newer);
+      const regraded = await this.#grade(assignment, { confirmChanges: true });
+      this.#audit.checkPutBack({ term: this.#term, assignment, work, upload }, regraded, this.#now);
+      restore();
+      await this.#grade(assignment, { confirmChanges: true });
+    }
   }
 
   /** The teacher answers a stop only if the history shows a reason for it. */
@@ -108,7 +134,8 @@ export class Teacher {
   #casesInFolder(assignment: Assignment): Case[] {
     const term = this.#term;
     if (term.platform === 'Git') return assignment.works.map((work) => ({ term, assignment, work }));
-    return this.#site.casesAt(assignment, this.#folder.workAt(assignment));
+    const at = this.#folder.workAt(assignment);
+    return this.#site.casesAt(assignment, at).filter(({ work }) => !isReopened(work, at));
   }
 
   /** The guide asks for a confirmation if most uploads are another assignment's, or are nearer to its due date. */

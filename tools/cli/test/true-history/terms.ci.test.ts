@@ -31,6 +31,9 @@ const RARE = {
   1560: 'a student with a disputed time leaves',
   2039: 'the clocks change after an extension that only Gradescope knows',
   2862: 'a broken upload follows a hold',
+  3193: 'punctual code is put back over a late upload',
+  3278: 'a student returns to the class with a broken upload',
+  3650: 'a broken upload follows a reopened attempt',
 };
 
 /** A sample that lacks one of these shows nothing about it. */
@@ -44,6 +47,7 @@ const COVERED = [
   'settled: a standing extension',
   'settled: a later section',
   'settled: a newcomer',
+  'settled: a student who has returned',
   'settled: a change of the clocks',
   'held: missing',
   'held: broken-upload',
@@ -53,6 +57,8 @@ const COVERED = [
   'drawn: a regrade with new work only',
   'drawn: a regrade with new lists only',
   'drawn: a download that lacks a student',
+  'drawn: a reopened attempt',
+  'drawn: an upload that is put back',
   'drawn: a profile in another zone',
   'drawn: an override of a student who has left',
 ];

@@ -15,6 +15,9 @@ interface ReasonText {
 /** A term's own roster takes no times, and a platform's list is replaced by the next download. */
 const OWN_LIST = 'Use a CSV file with a column "id", and name it last in the assignment\'s `roster`.';
 
+/** The step for a doubt that names another time than the listed one. */
+export const LIST_THAT_TIME = `If that time counts, list it in a column "handed in". ${OWN_LIST}`;
+
 /** The reasons to hold a grade, in the order of the teacher's list. Results store the ids, so never rename one. */
 export const HOLD_REASONS = {
   'internal-error': { title: 'Lockstep failed', advice: 'Grade again.' },
@@ -89,7 +92,8 @@ export const HOLD_REASONS = {
   draft: {
     title: 'The work was never submitted',
     advice:
-      "Check that the class list is this assignment's. If the work doesn't count, override the total with 0.",
+      "Download the class list again, and check that it's this assignment's. " +
+      "If the work doesn't count, override the total with 0.",
     mayOverride: true,
   },
   'marked-late': {
@@ -98,7 +102,7 @@ export const HOLD_REASONS = {
   },
   'no-time': {
     title: 'The submission time is unknown',
-    advice: `List the times in a column "handed in". ${OWN_LIST}`,
+    advice: `Download the platform's list again, if it has times. List any other times in a column "handed in". ${OWN_LIST}`,
   },
   'disputed-lateness': {
     title: "The platform's lateness differs from ours",
@@ -110,7 +114,7 @@ export const HOLD_REASONS = {
   },
   'late-push': {
     title: 'The code is newer than its submission time',
-    advice: `If that time counts, list it in a column "handed in". ${OWN_LIST}`,
+    advice: LIST_THAT_TIME,
   },
   'odd-date': {
     title: 'A date is probably mistyped',

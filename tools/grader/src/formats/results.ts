@@ -10,6 +10,7 @@ import * as z from 'zod';
 import { commitRuleSchema, commitSchema } from './commit.ts';
 import { coverageSchema } from './coverage.ts';
 import { holdSchema } from './holds.ts';
+import { needSchema, settledWorkSchema } from './settled-work.ts';
 import { recordedTermsSchema } from './terms.ts';
 
 /** The version of `results.json`. It changes when an old reader would misread the new format. */
@@ -265,6 +266,7 @@ const score = z.strictObject({
     })
     .exactOptional()
     .describe("The upload that a list's time is for, if the platform gives uploads no ids."),
+  settledWork: settledWorkSchema.exactOptional(),
   exportName: z
     .string()
     .exactOptional()
@@ -275,7 +277,7 @@ const score = z.strictObject({
     .strictObject({
       left: z.record(z.string(), z.number()).describe("Each student's days after this assignment, by id."),
       needs: z
-        .array(z.strictObject({ due: z.string(), above: z.number(), upTo: z.number() }))
+        .array(needSchema)
         .exactOptional()
         .describe('For each late lab, the days that save points: more than `above`, and at most `upTo`.'),
       unit,
@@ -400,6 +402,13 @@ export const resultsSchema = z.strictObject({
     }),
   ),
   submissions: z.array(submission).describe('Sorted by name.'),
+  leavers: z
+    .array(score)
+    .exactOptional()
+    .describe(
+      'The last row of each student who had work and has left the class, without its tests. It counts if they ' +
+        'return. No export has it.',
+    ),
   similarity: z
     .array(coverageSchema)
     .exactOptional()

@@ -153,10 +153,10 @@ async function update(
   if (signal?.aborted === true && folder.results !== undefined && lost.length > 0)
     return { results: folder.results, updated: new Set(), hasKeptEarlier: true, faults };
   const hasOldRows = rows.some(({ name }) => !updated.has(name));
-  const merged = {
+  const merged = regrade.withLeavers({
     ...withTermsOf(hasOldRows ? folder.results : undefined, short.results),
     submissions: rows,
-  };
+  });
   if (baselines?.size && signal?.aborted !== true)
     await keepUnbuilt(folder.code, labs, short.results, handedIn);
   const { results, similarity } = baselines?.size

@@ -20,6 +20,7 @@ import {
 } from '../formats/merge-rows.ts';
 import type { ResultsFolder } from '../publish/folder/results-folder.ts';
 import type { Results, SubmissionResult } from '../formats/results.ts';
+import { withLeavers } from '../settle/settled-work.ts';
 import { refuseShiftedOverrides } from '../settle/override-worth.ts';
 
 /**
@@ -163,9 +164,18 @@ export class Regrade {
     return chosen;
   }
 
-  /** The rows of the last grading. */
+  /** Each student's last row, even if they have left the class since. */
   get earlier(): readonly SubmissionResult[] {
-    return this.#folder.results?.submissions ?? [];
+    const { submissions = [], leavers = [] } = this.#folder.results ?? {};
+    return [...submissions, ...leavers];
+  }
+
+  /** Adds the students who have left to the new results, unless the existing ones are for another assignment. */
+  withLeavers(results: Results): Results {
+    const before = this.#folder.results;
+    if (before === undefined || (!isClass(before) && before.leavers === undefined)) return results;
+    const isSame = labIdsOf(before) === labIdsOf(results) && !isOtherPart(before, results);
+    return isSame ? withLeavers(results, before) : results;
   }
 
   get #isOfOne(): boolean {
@@ -190,7 +200,7 @@ export class Regrade {
     const present = [...identities].map(([{ name }, identity]) => ({ name, identity }));
     // An override gives a student without work a result, and this grading writes that row again.
     const stillAbsent = absent.filter(({ name }) =>
-      this.earlier.some((row) => row.name === name && isAbsent(row)),
+      results.submissions.some((row) => row.name === name && isAbsent(row)),
     );
     const own = [...present, ...stillAbsent].map(({ name, identity }): RowKey => ({
       name,

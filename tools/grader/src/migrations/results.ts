@@ -47,7 +47,7 @@ const STEPS: readonly ((results: OldResults) => OldResults)[] = [
 
 /** Parses the contents of a `results.json` of any release. Throws if they aren't valid results. */
 export function parseResults(data: unknown): Results {
-  const results = withAbsences(withTodaysReasons(withHolds(data as OldResults)));
+  const results = withVanishedWork(withAbsences(withTodaysReasons(withHolds(data as OldResults))));
   const isCurrent = results.labs.every(({ terms }) => terms?.catalogue !== undefined);
   return resultsSchema.parse(isCurrent ? results : STEPS.reduce((older, step) => step(older), results));
 }
@@ -218,6 +218,17 @@ function withTodaysReasons(results: OldResults): OldResults {
     ...(row.members && { members: row.members.map(upgrade) }),
   });
   return { ...results, submissions: results.submissions.map(upgrade) };
+}
+
+/** In 2.0.0, only a hold showed that an earlier grading had work. Its code and its points weren't kept. */
+function withVanishedWork(results: OldResults): OldResults {
+  const submissions = results.submissions.map((row): OldScore => {
+    const claims = row.holds?.flatMap((one) => one.claims ?? []) ?? [];
+    const hadWork = claims.some(({ about, source }) => about === 'presence' && source === 'earlier');
+    if (!hadWork || row.settledWork !== undefined) return row;
+    return { ...row, settledWork: { points: 0, labs: [], wasHeld: true, wasReplaced: true } };
+  });
+  return { ...results, submissions };
 }
 
 /** Up to 1.9.0, a doubtful grade counted as settled. Only a group's row has its members' notes. */

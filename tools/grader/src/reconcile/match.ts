@@ -475,7 +475,9 @@ export function meantPerhaps(typed: string, identities: Iterable<Pick<Identity, 
   const words = new Set(wordsOf(typed).filter((word) => word.length > 1));
   const people = [...identities].flatMap(({ students }) => students);
   const alike = people
-    .filter(({ id, name = '' }) => wordsOf(`${id} ${name}`).some((word) => words.has(word)))
+    .filter(({ id, name = '', email = '' }) =>
+      wordsOf(`${id} ${name} ${email.replace(/@.*/, '')}`).some((word) => words.has(word)),
+    )
     .map(({ id, name }) => (name === undefined ? id : `${name} (${id})`));
   if (alike.length === 0) return '';
   return ` Did you mean ${alike.slice(0, 3).join(' or ')}?`;

@@ -7,7 +7,7 @@ import { until, type TimeClaim, type Timing } from '../time/timing.ts';
 
 /** A claim about the time, and who makes it. */
 export type SourcedTime =
-  | (TimeClaim & { readonly kind: 'late mark' | 'no mark' | 'new upload' | 'new files' })
+  | (TimeClaim & { readonly kind: 'late mark' | 'no mark' | 'new upload' | 'new files' | 'put back' })
   | (PlatformClaim & { readonly kind: 'platform' });
 
 const MINUTE_MS = 60_000;
@@ -16,7 +16,7 @@ const MINUTE_MS = 60_000;
 export function timeClaimsOf(timing: Timing): SourcedTime[] {
   const others = PLATFORMS.flatMap(({ timeClaims }) => timeClaims?.(timing) ?? []);
   const ofPlatforms = [...ofLists(timing), ...others].map((one) => ({ ...one, kind: 'platform' as const }));
-  return [...ofMarks(timing), ...ofPlatforms, ...ofNewUpload(timing)];
+  return [...ofMarks(timing), ...ofPlatforms, ...ofNewUpload(timing), ...ofPutBack(timing)];
 }
 
 /** A download may have no times, but mark late work. The teacher may know of an extension that the platform doesn't. */
@@ -51,6 +51,15 @@ function ofLists(timing: Timing): PlatformClaim[] {
   // The download has no extensions, so any work in it may be on time.
   const ranges = [until(lastDueMs)];
   return [{ claim: claim('deadline', 'download', ''), ranges, describe: () => unknownExtensions }];
+}
+
+/** The listed time may be that of an upload that the teacher has discarded. */
+function ofPutBack({ firstHandedInAt, timeMs }: Timing): SourcedTime[] {
+  if (firstHandedInAt === undefined || timeMs === undefined) return [];
+  const firstMs = Date.parse(firstHandedInAt);
+  if (timeMs <= firstMs) return [];
+  const ranges = [{ fromMs: firstMs, toMs: firstMs }];
+  return [{ kind: 'put back', claim: claim('time', 'earlier', firstHandedInAt), ranges }];
 }
 
 /** A list's time counts only for the upload that the list saw. A newer one arrived at some time since. */

@@ -1,9 +1,9 @@
 /* Finds and words the doubts about a submission's time. A doubt holds the grade only if it changes the penalty. */
 import { claim, type Claim } from '../formats/claims.ts';
-import { hold, type Hold } from '../formats/holds.ts';
+import { hold, LIST_THAT_TIME, type Hold } from '../formats/holds.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import { costAt, endsBeforeDue } from '../time/late.ts';
-import { isInUtc } from '../time/moments.ts';
+import { formatTime, isInUtc } from '../time/moments.ts';
 import { DAY_MS, zonesWithAnyChange } from '../time/zones.ts';
 import { conflictsWith } from './reconcile.ts';
 import { timeClaimsOf, type SourcedTime } from './time-claims.ts';
@@ -54,7 +54,7 @@ function withoutTime(timing: Timing): Hold[] {
   return [{ ...hold('no-time', 'No list says when this was handed in.'), claims: [] }];
 }
 
-function describeConflict(conflict: SourcedTime, { timeMs }: Timing): Hold {
+function describeConflict(conflict: SourcedTime, { timeMs, last }: Timing): Hold {
   switch (conflict.kind) {
     case 'late mark':
       return timeMs === undefined
@@ -66,6 +66,11 @@ function describeConflict(conflict: SourcedTime, { timeMs }: Timing): Hold {
       return hold('marked-late', 'This is a new upload, but its listed time is that of the earlier one.');
     case 'new files':
       return hold('marked-late', "The files have changed, but their listed time hasn't.", GET_LIST);
+    case 'put back': {
+      const first = formatTime(Date.parse(conflict.claim.value), last.zone);
+      const text = `This code was first handed in at ${first}, but its listed time is later.`;
+      return hold('marked-late', text, LIST_THAT_TIME);
+    }
     case 'platform':
       return conflict.describe();
   }

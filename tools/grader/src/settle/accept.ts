@@ -75,9 +75,11 @@ export function answerDoubts(
     // A 0 that the teacher gave despite a claim still stands once that claim is gone.
     const isStillMissing =
       reason === 'missing' &&
+      today !== undefined &&
       earlier?.status === 'graded' &&
       earlier.accepted?.[reason] !== undefined &&
-      today === fingerprint(earlier, []);
+      workOf(row) === workOf(earlier) &&
+      doubts.every((one) => one.reason !== reason || !isListed(one));
     const isRenewed =
       typed.includes(today) || isStillMissing || isAcceptedByOldMark(reason, typed, row, earlier);
     const answered =
@@ -106,6 +108,10 @@ export function answerDoubts(
     settled: doubts.filter(isSettled),
     marks,
   };
+}
+
+function isListed({ claims = [] }: Hold): boolean {
+  return claims.some(({ source }) => source !== 'earlier');
 }
 
 function markOfDoubts(

@@ -25,13 +25,16 @@ export function checkLists(
   const targets = overrideTargets(plans);
   for (const { student, target } of overrides) {
     const meant = identities.filter(({ keys }) => keys.has(plainKey(student)));
-    if (meant.length !== 1 && !(meant.length === 0 && hasUnknownOthers)) {
-      const [why, who] =
-        meant.length === 0
-          ? ['who is not in the class', `${meantPerhaps(student, identities)} Correct or remove the line.`]
-          : ['which matches several students', ` Use one of their ids: ${idsOf(meant).join(', ')}.`];
-      throw new BadGrading(`An override is for "${student}", ${why}.${who}`);
-    }
+    if (meant.length === 0 && !hasUnknownOthers)
+      throw new BadGrading(
+        `An override is for "${student}", who is not in the class.${meantPerhaps(student, identities)} Correct or ` +
+          `remove the line.${describeNames(identities)}`,
+      );
+    if (meant.length > 1)
+      throw new BadGrading(
+        `An override is for "${student}", which matches several students. ` +
+          `Use one of their ids: ${idsOf(meant).join(', ')}.`,
+      );
     if (!targets.includes(target))
       throw new BadGrading(
         `An override of ${student} is for "${target}", which is not a test or lab in this grading.` +
@@ -83,6 +86,14 @@ export function refuseUnknownStudents({ identities, absent }: MatchedClass): voi
     `${line.place}: "${line.id}" isn't in the class list, and no submission has that id. If it's mistyped, correct ` +
       `it. If the student has left the class, remove the line.${suggestion}`,
   );
+}
+
+/** Each platform's list has other names. Moodle's has no logins. */
+function describeNames(identities: readonly Identity[]): string {
+  const example = identities.find(({ students }) => students.length === 1) ?? identities[0];
+  if (example === undefined) return '';
+  const names = [...example.keys].map((key) => `"${key}"`).join(', ');
+  return ` In this class, names like these identify a student: ${names}.`;
 }
 
 function idsOf(identities: readonly Identity[]): string[] {

@@ -2,11 +2,12 @@
 import { shortPoints } from '@lockstep/runs';
 import { claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
-import type { LabResult, SubmissionResult } from '../formats/results.ts';
+import type { SubmissionResult } from '../formats/results.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
+import type { SettledWork } from '../formats/settled-work.ts';
 import type { LatePolicy } from '../time/late.ts';
 import { formatTime } from '../time/moments.ts';
-import { manualPointsOf } from './manual-points.ts';
+import { earnedIn } from './settled-work.ts';
 import { workOf } from './situation.ts';
 
 /**
@@ -57,43 +58,26 @@ export function shiftOf(moves: readonly number[]): number {
   return least === next && Math.abs(least) <= MOST_SHIFT_MS ? least : 0;
 }
 
-/**
- * Holds a newer upload that earns nothing, if that would take away settled points. The hold carries those points
- * forward, because the row that had them is replaced.
- */
-export function doubtsOnBrokenUpload(row: SubmissionResult, earlier: SubmissionResult | undefined): Hold[] {
-  if (earlier === undefined) return [];
-  // A grade that only waits for a person's points, or for the upload that a list reports, keeps its tests' points.
-  const hadNoDoubt = (earlier.holds ?? []).every(({ reason }) =>
-    ['manual-points', 'outdated-download', 'class-list'].includes(reason),
-  );
+/** Holds a newer upload that earns nothing, if that would take away the points of the settled work. */
+export function doubtsOnBrokenUpload(row: SubmissionResult, settled: SettledWork | undefined): Hold[] {
+  if (settled === undefined || settled.points === 0) return [];
   return row.labs.flatMap((result) => {
-    const { lab, status, points, hash, needsReview } = result;
-    const isUnbuilt = status === 'refused' || status === 'missing';
-    const earnsNothing = status === 'graded' && earnedIn(row, result) === 0;
-    if ((!isUnbuilt && !earnsNothing) || needsReview === true) return [];
+    const { lab, status, hash, needsReview } = result;
+    const before = settled.labs.find((one) => one.lab === lab);
+    if (before === undefined || needsReview === true) return [];
 
-    const carried = earlier.holds?.find((one) => one.reason === 'broken-upload' && one.lab === lab)?.claims;
-    const before = earlier.labs.find((one) => one.lab === lab);
-    const wasSettled = hadNoDoubt && earlier.points > 0 && before?.status === 'graded';
-    const isLoss =
-      wasSettled &&
-      (isUnbuilt ? before.points > points : before.hash !== hash && earnedIn(earlier, before) > 0);
-    const claims = isLoss
-      ? [claim('points', 'earlier', shortPoints(before.points)), claim('upload', 'earlier', workOf(earlier))]
-      : carried;
-    const [settled] = claims ?? [];
-    if (claims === undefined || settled === undefined) return [];
+    const earned = earnedIn(row, result);
+    const isUnbuilt = status === 'refused' || status === 'missing';
+    const earnsNothing = status === 'graded' && earned === 0 && hash !== before.hash;
+    if ((!isUnbuilt && !earnsNothing) || before.points <= earned) return [];
+
+    const points = shortPoints(before.points);
     const text = isUnbuilt
-      ? `This upload doesn't build, but the one before it earned ${settled.value} points.`
-      : `This upload earns nothing, but the one before it earned ${settled.value} points.`;
+      ? `This upload doesn't build, but an earlier one earned ${points} points.`
+      : `This upload earns nothing, but an earlier one earned ${points} points.`;
+    const claims = [claim('points', 'earlier', points), claim('upload', 'earlier', before.hash ?? '')];
     return { ...hold('broken-upload', text), lab, claims };
   });
-}
-
-/** The points of a lab's tests after the late penalty. */
-function earnedIn(row: SubmissionResult, lab: LabResult): number {
-  return (lab.points - manualPointsOf(lab)) * ((lab.late ?? row.late)?.factor ?? 1);
 }
 
 /**

@@ -101,7 +101,9 @@ function acceptLine(
   if (isForAll && names.size > MOST_NAMES) return `${reason}: all`;
   const accepted = submissions
     .flatMap((row): SubmissionResult[] => row.members ?? [row])
-    .filter((row) => row.accepted?.[reason] !== undefined && offered.every((one) => one.row !== row));
+    .filter(
+      ({ accepted: marks, holds = [] }) => marks?.[reason] && holds.every((one) => one.reason !== reason),
+    );
   return `${reason}: [${[...new Set([...accepted.map(({ name }) => name), ...names])].map(asYaml).join(', ')}]`;
 }
 
@@ -109,7 +111,8 @@ function acceptLine(
 function mayBeRight(doubt: RowDoubt, submissions: readonly SubmissionResult[]): boolean {
   const { reason, lab: id, row } = doubt;
   // These two ask the teacher for exactly that decision.
-  if (isPlainlyMissing(doubt) || reason === 'broken-upload') return true;
+  if (reason === 'missing') return isPlainlyMissing(doubt);
+  if (reason === 'broken-upload') return true;
   if (!isAcceptable(reason) || reason === 'not-due') return false;
   const hasTwoRows = submissions.some((other) => other.name !== row.name && isSameRow(other, row));
   if (reason === 'several-submissions' && hasTwoRows) return false;

@@ -2,7 +2,7 @@
 import { claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import type { SubmissionResult } from '../formats/results.ts';
-import { hasCode } from './download-doubts.ts';
+import type { SettledWork } from '../formats/settled-work.ts';
 
 const PUT_BACK =
   "Put the work back into the class's folder. If it no longer counts, override the total with 0.";
@@ -23,13 +23,14 @@ export function isPlainlyMissing({ reason, claims = [] }: Hold): boolean {
 export function withMissing(
   doubts: readonly Hold[],
   row: SubmissionResult,
-  earlier: SubmissionResult | undefined,
+  settled: SettledWork | undefined,
   hasCommitRule: boolean,
 ): readonly Hold[] {
   const isAbsent = row.isAbsent === true;
   const hasNoWork = isAbsent || row.labs.every(({ status }) => status === 'missing');
   if (!hasNoWork || row.labs.every(({ override }) => override !== undefined)) return doubts;
-  if (!isAbsent || earlier === undefined || !hadWork(earlier)) {
+  // If an upload lacks the lab's files, the doubt about that upload comes first.
+  if (settled === undefined || (!isAbsent && doubts.length > 0)) {
     const plain = hold('missing', 'No work was found.', hasCommitRule ? PULL : undefined);
     return [...doubts, { ...plain, claims: [] }];
   }
@@ -42,10 +43,4 @@ export function withMissing(
     );
   const text = "An earlier grading had work from this student, but the class's folder has none.";
   return [...doubts, { ...hold('missing', text, PUT_BACK), claims: [hadIt] }];
-}
-
-/** The hold carries the claim forward, because the row that had the work is replaced. */
-function hadWork(earlier: SubmissionResult): boolean {
-  const claims = earlier.holds?.flatMap((one) => one.claims ?? []) ?? [];
-  return hasCode(earlier) || claims.some(({ source }) => source === 'earlier');
 }

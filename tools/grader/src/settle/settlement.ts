@@ -8,6 +8,7 @@ import type { Override } from '../read/lists/overrides.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import { isSamePerson } from '../read/lists/term-days.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
+import type { SettledWork } from '../formats/settled-work.ts';
 import { answerDoubts, type Accepted } from './accept.ts';
 import { applyCeiling } from './apply-ceiling.ts';
 import {
@@ -26,6 +27,7 @@ import { keysOfRow } from '../formats/row-names.ts';
 import { isManual, worthOf } from './override-worth.ts';
 import { misfitOverrides, outdatedOverrides, unansweredBy } from './override-doubts.ts';
 import { doubtOnDownload, doubtOnEarlyDownload, doubtsOnBrokenUpload, hasCode } from './download-doubts.ts';
+import { settledWorkOf, timeOfPutBack, withSettledWork } from './settled-work.ts';
 import { withMissing } from './missing-work.ts';
 import { doubtsOnDeadline } from '../reconcile/deadline-doubts.ts';
 import { hasUnknownSection } from '../read/lists/sections.ts';
@@ -123,7 +125,7 @@ export class Settlement {
         ...settled.map(({ text }) => `Accepted: ${text}`),
       ]),
     ];
-    return {
+    const row: SubmissionResult = {
       ...scored,
       ...(open.length > 0 && { status: 'not-graded', holds: [...open] }),
       ...(Object.keys(givenFor).length > 0 && { givenFor }),
@@ -132,6 +134,7 @@ export class Settlement {
       ...(routineNotes.length > 0 && { routineNotes: [...new Set(routineNotes)] }),
       labs: scored.labs.map((lab) => this.#reviewed(lab, result, standings, settled)),
     };
+    return withSettledWork(row, this.#settledWork);
   }
 
   /** Returns the row as it would be without any doubt. */
@@ -177,14 +180,14 @@ export class Settlement {
     const ofLabs = [
       ...this.#found(result),
       ...this.#doubtsOnWorkSoFar(row),
-      ...(isClass && !isAbsent ? doubtsOnBrokenUpload(row, this.#earlier) : []),
+      ...(isClass && !isAbsent ? doubtsOnBrokenUpload(row, this.#settledWork) : []),
     ].filter((doubt) => !isMoot(doubt, result) && !isOverridden(doubt, result, standings));
     const hasCommitRule = this.#grading.commit !== undefined;
     const ofTime = this.#doubtsOnTime(row);
     // A platform deducts from an override too, so an override can't settle a doubt about its deadline.
     const platformDeducts = this.#policies.some(({ deductedBy }) => deductedBy === 'platform');
     const ofWork = [
-      ...(isClass || isAbsent ? withMissing(ofLabs, row, this.#earlier, hasCommitRule) : ofLabs),
+      ...(isClass || isAbsent ? withMissing(ofLabs, row, this.#settledWork, hasCommitRule) : ofLabs),
       ...doubtOnOthers(this.#handin.others),
       ...(hasPoints ? doubtOnDraft(this.#identity.entries) : []),
       ...doubtOnDownload(row, this.#earlier, this.#identity.entries, this.#handin.shiftMs),
@@ -232,12 +235,16 @@ export class Settlement {
     return (others.length === 0 ? own : undefined) ?? earlier;
   }
 
-  #doubtsOnTime({ labs }: SubmissionResult): Hold[] {
+  get #settledWork(): SettledWork | undefined {
+    return settledWorkOf(this.#earlier);
+  }
+
+  #doubtsOnTime(row: SubmissionResult): Hold[] {
     const policies = this.#policies;
     const last = policies.toSorted((a, b) => a.dueMs - b.dueMs).at(-1);
     if (last === undefined) return [];
     // A student without work has no time to ask for, even if an override gives them points.
-    const earning = labs
+    const earning = row.labs
       .filter(({ points, status, hash }) => points > 0 && (status === 'refused' || hash !== undefined))
       .flatMap((lab) => this.#policyOf(lab) ?? this.#grading.late ?? []);
     const own = earning.map((policy) => this.#ownPolicy(policy));
@@ -248,6 +255,7 @@ export class Settlement {
     const timing = {
       ...this.#handin,
       timeMs: this.#time,
+      firstHandedInAt: timeOfPutBack(row, this.#settledWork),
       entries,
       own,
       summed,

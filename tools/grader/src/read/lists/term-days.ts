@@ -8,7 +8,7 @@ import { join, relative, resolve, sep } from 'node:path';
 import type { Person } from '../../formats/submission.ts';
 import { testIdsOf } from '../../formats/merge-rows.ts';
 import { latePolicy, textOfPolicy } from '../../time/late.ts';
-import { needsOf, spendDays } from '../../time/term-needs.ts';
+import { needsOf, spendDays, type Need } from '../../time/term-needs.ts';
 import type { Results, SubmissionResult } from '../../formats/results.ts';
 import { readResults } from '../../formats/read-results.ts';
 import { BadGrading } from '../../formats/bad-grading.ts';
@@ -89,8 +89,7 @@ export function readTermDays(
       dueMs !== undefined && (late !== undefined || Date.parse(handedInAt) > dueMs);
     if (results.submissions.some(mayBeLate) && results.labs.some((lab) => hasOtherPolicy(lab, read, folder)))
       throw new BadGrading(otherPolicyNote(folder));
-    for (const { student, row } of studentsOf(results))
-      if (row.holds?.some(({ reason }) => reason !== 'excused') === true) unsettled.push(student);
+    for (const { student, row } of everybodyIn(results)) if (isOpen(row)) unsettled.push(student);
     term = withAssignment(term, results);
   }
   return {
@@ -169,20 +168,37 @@ export function shown(folder: string): string {
 }
 
 /** Lists each student with the row that has their points. */
-export function studentsOf({ submissions }: Results): { student: Person; row: SubmissionResult }[] {
+export function studentsOf({
+  submissions,
+}: Pick<Results, 'submissions'>): { student: Person; row: SubmissionResult }[] {
   return submissions
     .flatMap((row): SubmissionResult[] => row.members ?? [row])
     .flatMap((row) => (row.students ?? [{ id: row.name }]).map((student) => ({ student, row })));
 }
 
-function usedBy(term: TermDays, student: Person, row: SubmissionResult): number {
-  return sum([...spendDays(needsOf(row), daysLeft(term, student)).values()]);
+/** A student who has left may return, so their days stay spent. */
+function everybodyIn({ submissions, leavers = [] }: Results): ReturnType<typeof studentsOf> {
+  return studentsOf({ submissions: [...submissions, ...leavers] });
+}
+
+function isOpen({ holds = [] }: SubmissionResult): boolean {
+  return holds.some(({ reason }) => reason !== 'excused');
+}
+
+function usedBy(term: TermDays, student: Person, needs: readonly Need[]): number {
+  return sum([...spendDays(needs, daysLeft(term, student)).values()]);
+}
+
+/** While a grade is held, the work that was settled keeps its days. */
+function countingNeeds(row: SubmissionResult): readonly Need[] {
+  const { settledWork } = row;
+  return settledWork !== undefined && isOpen(row) ? (settledWork.needs ?? []) : needsOf(row);
 }
 
 function withAssignment(term: TermDays, results: Results): TermDays {
-  const used = studentsOf(results).map(({ student, row }) => ({
+  const used = everybodyIn(results).map(({ student, row }) => ({
     ...student,
-    days: usedBy(term, student, row),
+    days: usedBy(term, student, countingNeeds(row)),
   }));
   return { ...term, used: [...term.used, used.filter(({ days }) => days > 0)] };
 }
@@ -205,7 +221,7 @@ export function daysLeft({ days, extra = [], used }: TermDays, student: Person):
 function outdatedIn(results: Results, term: TermDays): { points: string[]; left: string[] } {
   const [points, left] = [new Set<string>(), new Set<string>()];
   for (const { student, row } of studentsOf(results)) {
-    const used = usedBy(term, student, row);
+    const used = usedBy(term, student, needsOf(row));
     const stated = row.termLateDays?.left[student.id];
     const who = student.name === undefined ? student.id : `${student.name} (${student.id})`;
     if (used !== (row.late?.termDays ?? 0)) points.add(who);
