@@ -83,7 +83,7 @@ export class Folder {
     this.#save(path, zip, at);
   }
 
-  /** Copies an upload's code over another's, in the folders that the grader has unpacked. Returns a step that undoes it. */
+  /** Copies an upload's code over another's, in the unpacked downloads. Returns a step that undoes it. */
   putBack(assignment: Assignment, earlier: Upload, newer: Upload): () => void {
     const unpacked = globSync(`${this.workOf(assignment)}.unpacked/**/*toy.ts`, { cwd: this.#path });
     const files = unpacked.filter((file) => this.read(file) === codeOf(newer));

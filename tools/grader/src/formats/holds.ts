@@ -102,7 +102,9 @@ export const HOLD_REASONS = {
   },
   'no-time': {
     title: 'The submission time is unknown',
-    advice: `Download the platform's list again, if it has times. List any other times in a column "handed in". ${OWN_LIST}`,
+    advice:
+      "Download the platform's list again, if it has times. " +
+      `List any other times in a column "handed in". ${OWN_LIST}`,
   },
   'disputed-lateness': {
     title: "The platform's lateness differs from ours",

@@ -173,7 +173,7 @@ export class Regrade {
   /** Adds the students who have left to the new results, unless the existing ones are for another assignment. */
   withLeavers(results: Results): Results {
     const before = this.#folder.results;
-    if (before === undefined || (!isClass(before) && before.leavers === undefined)) return results;
+    if (before === undefined || (before.leavers === undefined && !isClass(before))) return results;
     const isSame = labIdsOf(before) === labIdsOf(results) && !isOtherPart(before, results);
     return isSame ? withLeavers(results, before) : results;
   }

@@ -43,7 +43,8 @@ export function withLeavers(results: Results, before: Results): Results {
 }
 
 /** The tests would name failure files that the regrade removes. */
-function withoutDetails({ lists: _, ...row }: SubmissionResult): SubmissionResult {
+function withoutDetails(whole: SubmissionResult): SubmissionResult {
+  const { lists: _, ...row } = whole;
   return { ...row, labs: row.labs.map((lab) => ({ ...lab, tests: [] })) };
 }
 
