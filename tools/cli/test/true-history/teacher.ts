@@ -81,7 +81,12 @@ export class Teacher {
     if (session.putsBack) await this.#tryEarlierCode(assignment, rows);
     for (const { holds: [first] = [] } of rows)
       this.#events.all.push(first === undefined ? 'settled' : `held: ${first.reason}`);
-    await this.#giveBack(assignment, settled);
+    const stop = await orStop(this.#giveBack(assignment, settled));
+    if (!(stop instanceof UsageError)) return;
+    if (this.#site.profileZone === this.#term.zone) throw stop;
+    this.#events.all.push('stop: a profile in another zone');
+    this.#site.mend();
+    await this.#holdSession(assignment, { ...session, downloads: 'both', lacks: undefined });
   }
 
   /** Follows the advice for an upload that earns nothing, and then restores the download. */
