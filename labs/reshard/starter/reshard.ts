@@ -31,7 +31,7 @@ async function startServer(
   deps: ShardDeps,
   options: ShardOptions,
 ): Promise<void> {
-  // Part A: start the replicated state machine here.
+  // Part A: start the replica here.
   void [place, deps, options];
   const service: GroupRpc = {
     async execute() {
