@@ -1,6 +1,6 @@
 import type { KvSeen } from '@lockstep/lab-kv/seen';
-import { kv, store, versionedKv } from '@lockstep/linearizability';
-import type { KvInput, StoreInput, StoreOutput, VersionedInput } from '@lockstep/linearizability';
+import { conditionalStore, kv } from '@lockstep/linearizability';
+import type { KvInput, StoreInput, StoreOutput } from '@lockstep/linearizability';
 import { linearizable } from '@lockstep/test-harness/judges';
 import type { HistoryEvent } from '@lockstep/test-harness/judges';
 import { historyEventOf } from '@lockstep/test-harness/services';
@@ -8,24 +8,10 @@ import type { Judge } from '@lockstep/test-harness/suite';
 import { MAYBE, type Outcome } from './clerks.ts';
 import type { StoreRun } from './run.ts';
 
-/** The lab's model explains failures best, but its search is slow if many outcomes are unknown. */
-const conditional: typeof store = {
-  ...store,
-  decide: (operations, steps) =>
-    versionedKv.decide?.(
-      operations.map(({ input, output, ...rest }) => ({
-        ...rest,
-        input: (input.op === 'get' ? input : { ...input, op: 'put' }) as VersionedInput,
-        ...(output === undefined ? {} : { output: typeof output === 'number' || output }),
-      })),
-      steps,
-    ),
-};
-
 /** Returns the judges of linearizability, with versions and without. Only one of them sees a run's operations. */
 export function linearizability(run: StoreRun): Judge<KvSeen>[] {
   return [
-    linearizable(conditional, (seen: KvSeen) => (run.year.hasVersions ? eventOf(seen) : undefined)),
+    linearizable(conditionalStore, (seen: KvSeen) => (run.year.hasVersions ? eventOf(seen) : undefined)),
     linearizable(kv, (seen: KvSeen) => {
       const event = run.year.hasVersions ? undefined : eventOf(seen);
       if (event === undefined || event.kind === 'call') return event as HistoryEvent<KvInput, never>;
