@@ -24,7 +24,6 @@ export default defineLab<Driver, Cluster, ReshardSeen>({
   reference: '../../libs/reshard/src/index.ts',
   libraries: { '@lockstep/kv': '../../libs/kv/src/index.ts', '@lockstep/rsm': '../../libs/rsm/src/index.ts' },
   layers: ['raft', 'kv'],
-  place: 7,
   firstSteps,
   parts,
   costs: costBounds,

@@ -9,7 +9,7 @@ import { ROOT } from './files.ts';
 /** The packages of each part. The weekly workflow runs the parts side by side. */
 const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   consensus: ['labs/raft', 'labs/paxos', 'labs/zab', 'labs/consensus'],
-  labs: ['labs/kv', 'labs/shardkv', 'labs/dynamo', 'labs/mapreduce', 'labs/primary-backup'],
+  labs: ['labs/kv', 'labs/shardkv', 'labs/reshard', 'labs/dynamo', 'labs/mapreduce', 'labs/primary-backup'],
   handouts: ['tools/checks'],
   go: ['tools/go', 'tools/editions'],
   site: ['tools/site', 'tools/viewer'],

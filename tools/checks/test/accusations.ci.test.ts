@@ -49,7 +49,7 @@ async function expectNoAccusation(design: Design, chosen?: readonly string[]): P
   const shuffled = [...(chosen ?? all)].sort((a, b) => rank(a) - rank(b));
   const wanted = chosen?.length ?? TESTS[design.kind];
   // Each of a sharded store's groups runs its own Raft.
-  const maxEvents = loaded.lab.id === 'shardkv' ? 4 * MAX_EVENTS : MAX_EVENTS;
+  const maxEvents = ['shardkv', 'reshard'].includes(loaded.lab.id) ? 4 * MAX_EVENTS : MAX_EVENTS;
   const run = async (id: string, settings?: Partial<Job>): Promise<Row | undefined> => {
     const runs = [{ test: id, seed: '1', plantedViolation, maxEvents }];
     const { rows, internalError } = await runJob({ ...jobBase(loaded), runs, ...settings }, () => undefined, {

@@ -22,7 +22,7 @@ describe('state that freezing would miss', async () => {
   const layers = labs.filter(({ contract }) => contracts.includes(contract));
 
   test('is looked for in every lab that can be a layer', () => {
-    expect(layers.map(({ id }) => id).toSorted()).toEqual(['paxos', 'raft', 'zab']);
+    expect(layers.map(({ id }) => id).toSorted()).toEqual(['kv', 'paxos', 'raft', 'zab']);
   });
 
   test.each(layers)("doesn't exist in the reference of $id", async (lab) => {

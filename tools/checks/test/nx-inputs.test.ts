@@ -80,7 +80,7 @@ test('a change affects no lab that is independent of it', () => {
   expect(labsAffectedBy('tools/go/src/years.ts')).toEqual([]);
   expect(labsAffectedBy('libs/dynamo/src/index.ts')).toEqual(['dynamo']);
   expect(new Set(labsAffectedBy('libs/raft/src/rules.ts'))).toEqual(
-    new Set(['raft', 'consensus', 'paxos', 'zab', 'kv', 'shardkv']),
+    new Set(['raft', 'consensus', 'paxos', 'zab', 'kv', 'shardkv', 'reshard']),
   );
 });
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { diffPath, storedSteps } from '../../cli/src/labs/stored.ts';
 
-const LABS = ['mapreduce', 'primary-backup', 'raft', 'kv', 'shardkv', 'dynamo', 'paxos', 'zab'];
+const LABS = ['mapreduce', 'primary-backup', 'raft', 'kv', 'shardkv', 'dynamo', 'paxos', 'reshard', 'zab'];
 
 /** Each step with the non-blank lines that its diff adds, and the number that its text states. */
 function sizesOf(lab: string) {

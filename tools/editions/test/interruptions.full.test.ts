@@ -10,7 +10,7 @@ const BALLAST = [
   /^(dist\/lib|examples\/submissions|test-harness\/\w+\/src|tools\/go\/(src|guest|example))\//,
   /^dist\/programs\/(site-|run-(?!raft|kv))/,
   /^labs\/(raft|kv|consensus)\/(bugs|explain|judges|picture|suite)\//,
-  /^labs\/(paxos|zab|dynamo|shardkv|mapreduce|primary-backup)\//,
+  /^labs\/(paxos|zab|dynamo|shardkv|reshard|mapreduce|primary-backup)\//,
 ];
 
 let binary: string;

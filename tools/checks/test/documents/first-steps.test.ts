@@ -114,7 +114,7 @@ test('the first steps of the Raft handout make the first two tests pass', async 
   expect(second.out).not.toMatch(/Work on step|You have finished this lab/);
 });
 
-const OTHERS = ['mapreduce', 'primary-backup', 'kv', 'shardkv', 'paxos', 'zab', 'dynamo'];
+const OTHERS = ['mapreduce', 'primary-backup', 'kv', 'shardkv', 'paxos', 'zab', 'dynamo', 'reshard'];
 
 test.for(OTHERS)('the first steps of the %s handout make the first test pass', async (lab) => {
   const cwd = makeFolder();

@@ -14,7 +14,7 @@ import {
 
 const WHOLE_RUN: Window = { fromMs: 0, toMs: Infinity };
 /** The simulator names the layer that logged a line, if the machine has layers. */
-const SCOPE = /^\[(?:raft|kv|shardkv)\] /;
+const SCOPE = /^\[(?:raft|kv|shardkv|reshard)\] /;
 const TIME_COLUMNS = 9;
 
 /** Prints a window of a recorded run, or a number of rows from its end. */

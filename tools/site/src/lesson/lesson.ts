@@ -93,8 +93,9 @@ export interface RecordedLesson {
   readonly phrases: Take['phrases'];
 }
 
-/** Returns the id of a lab's lesson. Paxos and Zab solve the same problem as Raft. */
+/** Returns the id of a lab's lesson. An optional lab shares that of the lab whose problem it solves again. */
 export function lessonIdOf(lab: string): string {
+  if (lab === 'reshard') return 'shardkv';
   return lab === 'paxos' || lab === 'zab' ? 'raft' : lab;
 }
 

@@ -46,6 +46,11 @@ function lookOf(id: string): readonly [hue: number, sketch: Sketch, summary?: st
       ['13,30 46,12', '46,30 13,30 46,48'],
       say('Build the replicated log again, with the classic consensus algorithm.'),
     ],
+    reshard: [
+      300,
+      ['13,46 30,12 47,46'],
+      say('Let a controller move the shards, and finish its work when it fails.'),
+    ],
     zab: [
       100,
       ['30,30 14,14', '46,14 30,30 14,46', '30,30 46,46'],
