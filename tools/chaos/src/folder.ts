@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { checkOutputFolder, isTemporaryName, writeWhole } from '@lockstep/files';
@@ -34,6 +34,8 @@ export async function emptyFolder(folder: string): Promise<void> {
 
 /** A user's own history may have the same name. A run's has its faults or its cluster beside it. */
 function isHistoryOfRun(folder: string): boolean {
-  const companions = [FAULTS, 'cluster/cluster.json'].map((name) => join(folder, name));
-  return statSync(join(folder, HISTORY)).size === 0 || companions.some((path) => existsSync(path));
+  const faults = join(folder, FAULTS);
+  // A run's list is empty until its end, and then each line begins with a time.
+  if (existsSync(faults)) return /^(?:$|\s*\d+ ms )/.test(readFileSync(faults, 'utf8'));
+  return statSync(join(folder, HISTORY)).size === 0 || existsSync(join(folder, 'cluster/cluster.json'));
 }

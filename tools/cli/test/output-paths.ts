@@ -127,7 +127,7 @@ export const OUTPUTS: Readonly<Record<string, Output>> = {
   'standby --data': {
     command: 'standby --port PORT --data OUT',
     inputs: [],
-    needs: ['cluster.json', 'restored-000000001.backup'],
+    needs: ['cluster.json', 'restored-000000001.backup', 'code/kv.cjs'],
     says: /theirs/,
     unforced: "It never replaces a store's data.",
     slow: NEEDS_CLUSTER,
@@ -135,7 +135,7 @@ export const OUTPUTS: Readonly<Record<string, Output>> = {
   'run --data': {
     command: 'run kv --port PORT --data OUT',
     inputs: [],
-    needs: ['cluster.json', 'code/kv.cjs'],
+    needs: ['cluster.json', 'code/kv.cjs', 'n1.sock'],
     says: /theirs/,
     unforced: "It never replaces a store's data.",
     slow: NEEDS_CLUSTER,

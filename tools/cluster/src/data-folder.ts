@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
-import { readdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '@lockstep/api';
 import { writeWhole } from '@lockstep/files';
 import { SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
-import { FOUNDING_FILE, mayFound } from './backup/founding.ts';
+import { mayFound } from './backup/founding.ts';
 import { findParts } from './backup/parts.ts';
 import { checkRestored, type Restored } from './backup/restore.ts';
 import { isReference, logThatWrote } from './disks/written-by.ts';
@@ -16,9 +16,6 @@ import { withNamedLog, type StoredManifest } from './migrations/manifest-without
 
 /** The format version of the manifest. */
 const VERSION = 'lockstep-cluster/1';
-
-/** The folder of the modules that the processes load. Every start replaces them. */
-const CODE = 'code';
 
 /** Identifies the cluster that wrote the data. A cluster with a different identity can't use that data. */
 export interface ClusterIdentity {
@@ -77,10 +74,6 @@ export class DataFolder {
     kindOf: (groups: number) => BackupKind,
   ): Promise<DataFolder> {
     const path = resolve(folder);
-    if (existsSync(join(path, CODE)) && (await isNewFolder(path)))
-      throw new ClusterRefused(
-        `A cluster would write into ${join(folder, CODE)}, which isn't its own. Choose another folder with --data.`,
-      );
     const lock = await lockFolder(folder);
     try {
       const parts = await findParts(path);
@@ -105,7 +98,7 @@ export class DataFolder {
 
   /** Writes a module where the processes can load it. */
   placeCode(name: string, text: string): string {
-    const path = join(this.path, CODE, `${name}.cjs`);
+    const path = join(this.path, 'code', `${name}.cjs`);
     writeWhole(path, text, { isScratch: true });
     return path;
   }
@@ -125,16 +118,6 @@ export class DataFolder {
     this.#sockets.clean();
     await this.#lock.release();
   }
-}
-
-/** True if no cluster has run in a folder, and nothing was restored there. The folder may not exist. */
-export async function isNewFolder(folder: string): Promise<boolean> {
-  const names = await readdir(folder).catch(() => []);
-  const isData = (name: string): boolean =>
-    [MANIFEST, FOUNDING_FILE].includes(name) ||
-    name.startsWith('restored-') ||
-    existsSync(join(folder, name, 'disk'));
-  return !names.some(isData);
 }
 
 async function checkManifest(

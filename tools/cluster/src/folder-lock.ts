@@ -1,9 +1,10 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { DiskError } from '@lockstep/api';
 import { closeToOthers, isTemporaryName, messageOf } from '@lockstep/files';
-import { lockDirectory, type DirectoryLock } from '@lockstep/host';
+import { isLockName, lockDirectory, type DirectoryLock } from '@lockstep/host';
+import { FOUNDING_FILE } from './backup/founding.ts';
 import { ClusterRefused } from './messages.ts';
 import { markUnfinishedRestore } from './migrations/unfinished-first-part.ts';
 
@@ -13,8 +14,27 @@ export const MANIFEST = 'cluster.json';
 /** The mode bit of a folder that all users share, such as /tmp. */
 const STICKY = 0o1000;
 
-/** Locks a cluster's folder against other commands, creating it if necessary. Only its owner can enter it then. */
+/** True if no cluster has run in a folder, and nothing was restored there. The folder may not exist. */
+export async function isNewFolder(folder: string): Promise<boolean> {
+  const names = await readdir(folder).catch(() => []);
+  const isData = (name: string): boolean =>
+    [MANIFEST, FOUNDING_FILE].includes(name) ||
+    name.startsWith('restored-') ||
+    existsSync(join(folder, name, 'disk'));
+  return !names.some(isData);
+}
+
+/**
+ * Locks a cluster's folder against other commands, creating it if necessary. Only its owner can enter it then.
+ *
+ * @throws {@link ClusterRefused} if the folder has no store, but files of the user's. A store would replace some names.
+ */
 export async function lockFolder(folder: string): Promise<DirectoryLock> {
+  const foreign = (await isNewFolder(folder)) ? await findForeign(folder) : undefined;
+  if (foreign !== undefined)
+    throw new ClusterRefused(
+      `A store needs a folder of its own, and ${folder} contains ${foreign}. Choose another folder with --data.`,
+    );
   const lock = await takeLock(folder);
   try {
     // In a shared folder, it's enough that each disk and each backup is private.
@@ -31,6 +51,14 @@ export async function lockFolder(folder: string): Promise<DirectoryLock> {
 export async function removeUnfinished(folder: string): Promise<void> {
   for (const name of (await readdir(folder)).filter(isTemporaryName))
     await rm(join(folder, name), { recursive: true });
+}
+
+/** Returns the name of a visible file, or of a folder with contents. A disk's own `lost+found` doesn't count. */
+async function findForeign(folder: string): Promise<string | undefined> {
+  const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
+  return entries
+    .filter(({ name }) => !name.startsWith('.') && !isLockName(name) && name !== 'lost+found')
+    .find((entry) => !entry.isDirectory() || readdirSync(join(folder, entry.name)).length > 0)?.name;
 }
 
 async function takeLock(folder: string): Promise<DirectoryLock> {

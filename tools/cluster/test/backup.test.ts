@@ -38,6 +38,8 @@ test("a cluster starts from a backup, or from a standby's folder", async () => {
   const [second, standby] = await Promise.all([clusters.start('second'), clusters.start('standby')]);
   expect([await second.redis.get('x'), await second.redis.incr('n')]).toEqual(['in the backup', 2]);
   expect([await standby.redis.get('x'), await standby.redis.incr('n')]).toEqual(['too late', 2]);
+  const own = join(data, 'restored-000000001.backup');
+  await expect(takeBackup(standby.at, own, { force: true })).rejects.toThrow("a store's own data");
 });
 
 test("a restored folder doesn't start without its backup file", { tags: 'ci' }, async () => {

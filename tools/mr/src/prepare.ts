@@ -127,6 +127,9 @@ async function describe(name: string): Promise<InputFile | 'folder'> {
 /** These names mark an output folder of Hadoop or Spark. */
 const HADOOP_OUTPUT = /^(?:part-(?:[mr]-)?\d{5}.*|_SUCCESS|_logs|_temporary)$/;
 
+/** What they write beside their outputs. */
+const HADOOP_METADATA = /^_(?:SUCCESS|logs|temporary|(?:common_|spark_)?metadata|(?:started|committed)_\w+)$/;
+
 /**
  * @param own the real path of the job's output folder.
  * @param above the enclosing folders, to detect symlink cycles.
@@ -146,9 +149,10 @@ async function filesIn(
       `${folder} holds another job's outputs. Move it out of the input folder, or list the inputs one by one.`,
     );
   await refuseUnfinished(folder);
-  // Hadoop hides its metadata with an underscore. Elsewhere, names such as `_posts` are data.
-  const hidden = names.some((name) => HADOOP_OUTPUT.test(name)) ? /^[._]/ : /^\./;
-  const visible = names.filter((name) => !hidden.test(name)).map((name) => join(folder, name));
+  const isOfHadoop = names.some((name) => HADOOP_OUTPUT.test(name));
+  const isHidden = (name: string): boolean =>
+    name.startsWith('.') || (isOfHadoop && HADOOP_METADATA.test(name));
+  const visible = names.filter((name) => !isHidden(name)).map((name) => join(folder, name));
   const found = await Promise.all(
     visible.map(async (name) => {
       const file = await describe(name);

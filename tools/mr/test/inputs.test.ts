@@ -133,9 +133,9 @@ describe('the input of a job', () => {
   it("leaves out Hadoop's metadata unless it is named, but keeps other names with an underscore", async () => {
     for (const name of ['a/_logs/history/job', 'b/_temporary/0/part-00000', 'c/_SUCCESS', 'd/_metadata'])
       folder.write(`jobs/${name}`, 'metadata\n');
-    for (const name of ['a/text', 'd/part-r-00000', '_posts/_index.md'])
+    for (const name of ['a/text', 'd/part-r-00000', '_posts/_index.md', 'c/_notes.txt'])
       folder.write(`jobs/${name}`, 'data\n');
-    expect(await folder.runHere('word-count', [folder.in('jobs')])).toEqual(['data 3']);
+    expect(await folder.runHere('word-count', [folder.in('jobs')])).toEqual(['data 4']);
     expect(await folder.runHere('word-count', [folder.in('jobs/a/_logs')])).toEqual(['metadata 1']);
   });
 

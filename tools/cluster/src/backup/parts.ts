@@ -10,6 +10,11 @@ import type { BackupHeader } from './header.ts';
  */
 const PART = /^restored-(\d{9})\.backup$/;
 
+/** True for the name of a backup that is part of a folder's data. */
+export function isPartName(name: string): boolean {
+  return PART.test(name);
+}
+
 /** The path of a part. */
 export function partFile(folder: string, number: number): string {
   return join(folder, `restored-${String(number).padStart(9, '0')}.backup`);

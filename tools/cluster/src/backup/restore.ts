@@ -33,7 +33,7 @@ async function demandNoData(data: string): Promise<void> {
   const isLeftover = (name: string): boolean =>
     isTemporaryName(name) || isLockName(name) || name === FOUNDING_FILE || name === UNFINISHED_PART;
   if (!(await readdir(data)).every(isLeftover))
-    throw new ClusterRefused(`${data} is not empty: remove it, or choose another folder with --data.`);
+    throw new ClusterRefused(`${data} is not empty: choose another folder with --data.`);
 }
 
 async function copyBackup(file: string, data: string): Promise<BackupHeader> {

@@ -1,11 +1,13 @@
 import { Redis } from 'ioredis';
 import { realpathSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
 import { checkOutput, RefusedOutput, type OutputRules } from '@lockstep/files';
 import { ClusterRefused, type ClientAddress } from '../messages.ts';
 import type { BackupOffer, BackupRequest } from './command.ts';
 import { isBackup, peekAtBackup, writeBackup } from './file.ts';
 import { toHeader, type BackupHeader } from './header.ts';
 import { lineageOf, reaches } from './lineage.ts';
+import { isPartName } from './parts.ts';
 
 /** The timeout for a command. It is longer than any of the cluster's own timeouts. */
 const ANSWER_WITHIN_MS = 60_000;
@@ -136,12 +138,15 @@ export async function takeBackup(
     // A finished backup is renamed into place, which would replace a link or a device.
     const found = statSync(file, { throwIfNoEntry: false });
     if (found?.isFile() === false) throw new Error(`${file} is not a regular file`);
+    const target = found === undefined ? file : realpathSync(file);
+    if (isPartName(basename(target)))
+      throw new RefusedOutput(`${file} has the name of a store's own data. Choose another path.`);
     checkOutput(file, { inputs, force, isOurs: isBackup });
     source = await BackupSource.connect(at);
     const earlier = force ? undefined : await earlierBackup(file);
     const offer = await source.offer(earlier);
     if (earlier !== undefined) demandSuccessor(file, earlier, offer);
-    return await source.write(offer, found === undefined ? file : realpathSync(file), async () => {
+    return await source.write(offer, target, async () => {
       if (statSync(file, { throwIfNoEntry: false })?.mtimeMs === found?.mtimeMs) return;
       const other = await (force ? peekAtBackup(file).catch(() => undefined) : earlierBackup(file));
       // A slow backup must not replace one that has overtaken it, and has promised more writes.
