@@ -1,0 +1,1 @@
+export { createClerk, createController, createServer } from '../../../../../libs/reshard/src/index.ts';
