@@ -1,14 +1,16 @@
 import { RESHARD_CONTRACT } from '@lockstep/api';
 import { defineLab, type Budget } from '@lockstep/test-harness/suite';
 import { explainReshard } from './explain/index.ts';
+import { unbegun } from './explain/unbegun.ts';
 import { judges } from './judges/index.ts';
+import { picture } from './picture/index.ts';
 import { boot, Server } from './src/boot.ts';
 import type { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
 import { CONFIGURATIONS, serversOf } from './src/names.ts';
+import { PlayedCluster } from './src/played-cluster.ts';
 import type { ReshardSeen } from './src/seen.ts';
 import { machinesOf } from './src/settings.ts';
-import { TypeScriptCluster } from './src/typescript-cluster.ts';
 import { RESHARD } from './src/words.ts';
 import { firstSteps, parts } from './suite/index.ts';
 import { costBounds } from './suite/shared/limits.ts';
@@ -37,7 +39,7 @@ export default defineLab<Driver, Cluster, ReshardSeen>({
   },
   judges,
   // The store for configurations is a layer too, but its messages are part of a controller's story.
-  traceHints: { replicationScopes: ['raft'] },
+  traceHints: { picture, unbegun, replicationScopes: ['raft'] },
   explainers: [explainReshard],
-  script: (world) => new TypeScriptCluster(world),
+  script: (world) => new PlayedCluster(world),
 });

@@ -23,9 +23,22 @@ const MOST_GROUPS = 6;
 /** The keys of the playground. Their shards are 3 and 10, which most designs give to different groups. */
 const KEYS = ['x', 's'];
 
-/** Draws the groups left and right, each with its shards. The controller, moving shards and clients are in between. */
+/** The playground's buttons, which call a lab's own `Cluster`. */
+export interface Offers {
+  controller?(): Offer[];
+  group(id: number): Offer[];
+  client(node: NodeId, value: string, isOff: boolean): Offer[];
+}
+
+/** This lab's picture. */
 export function picture(scene: Scene): Painter<Seen> {
   const shards = new Shards(scene);
+  return painterOf(scene, shards, { group: (id) => groupOffers(shards, id), client: clientOffers });
+}
+
+/** Draws the groups left and right, each with its shards. The controller, moving shards and clients are in between. */
+export function painterOf(scene: Scene, shards: Shards, offers: Offers): Painter<Seen> {
+  const buttons = scene.isPlayed ? offers : undefined;
   const { groups, controllers, clients, administrators } = shards.topology;
   const height = Math.max(410, Math.ceil(Math.min(groups.length, MOST_GROUPS) / 2) * (BOX.height + BOX.gap));
   const isSmall =
@@ -51,20 +64,20 @@ export function picture(scene: Scene): Painter<Seen> {
             ]
           : []),
         ...(isSmall ? administrators.slice(0, 1).map((id): Piece => ({ ...admin, id })) : []),
-        ...controllerPieces(scene, shards),
+        ...controllerPieces(scene, shards, buttons),
         ...shown.flatMap((group, i) => {
           const corner = {
             x: i % 2 === 0 ? 2 : WIDTH - BOX.width - 2,
             y: top + (i >> 1) * (BOX.height + BOX.gap),
           };
           return [
-            ...groupPieces(scene, shards, group, corner),
+            ...groupPieces(scene, shards, group, corner, buttons),
             ...(groups.length <= 2 ? keyPieces(scene, shards, group, corner) : []),
           ];
         }),
         ...leftOut('more groups', groups.length - shown.length, { x: MIDDLE, y: height / 2 + 70 }),
         ...shownClients.flatMap((node, i) =>
-          clientPieces(scene, shards, node, {
+          clientPieces(buttons, shards, node, {
             x: MIDDLE + 70 * i - 35 * (shownClients.length - 1),
             y: height - 56,
           }),
@@ -84,7 +97,7 @@ function shownGroups(scene: Scene, { topology: { groups }, all }: Shards): Group
   return groups.filter((group) => kept.includes(group));
 }
 
-function controllerPieces(scene: Scene, { topology, leaders, latest }: Shards): Piece[] {
+function controllerPieces(scene: Scene, { topology, leaders, latest }: Shards, buttons?: Offers): Piece[] {
   const shown = few(scene, topology.controllers, 3, (node) => Number(leaders.has(node)));
   const note = say('configuration', { number: latest });
   return [
@@ -112,6 +125,7 @@ function controllerPieces(scene: Scene, { topology, leaders, latest }: Shards): 
       note,
       chips: [],
       isInPicture: true,
+      ...(buttons?.controller && { offers: buttons.controller() }),
     },
   ];
 }
@@ -171,7 +185,7 @@ function inRow({ text, title, tone, look }: Loose): Chip {
   return { text, title, tone, look };
 }
 
-function groupPieces(scene: Scene, shards: Shards, group: Group, { x, y }: Point): Piece[] {
+function groupPieces(scene: Scene, shards: Shards, group: Group, { x, y }: Point, buttons?: Offers): Piece[] {
   const { id, servers } = group;
   const number = shards.numbers.get(id) ?? 0;
   const isLeft = x < MIDDLE;
@@ -212,7 +226,7 @@ function groupPieces(scene: Scene, shards: Shards, group: Group, { x, y }: Point
       columns: 12,
       chips: chips.map(inRow),
       isInPicture: true,
-      offers: scene.isPlayed ? groupOffers(shards, id) : undefined,
+      offers: buttons?.group(id),
     },
   ];
 }
@@ -264,7 +278,7 @@ function movingPieces(scene: Scene, shards: Shards, middleY: number, hasWire: bo
   ];
 }
 
-function clientPieces(scene: Scene, shards: Shards, node: NodeId, place: Point): Piece[] {
+function clientPieces(buttons: Offers | undefined, shards: Shards, node: NodeId, place: Point): Piece[] {
   const open = [...shards.open.values()].filter(({ client }) => client === node);
   const isWronged = shards.wronged === node;
   const tone = isWronged ? 'bad' : open.length > 0 ? 'warn' : 'plain';
@@ -278,7 +292,7 @@ function clientPieces(scene: Scene, shards: Shards, node: NodeId, place: Point):
     id: `${i === chips.length - 1 ? 'request' : 'earlier request'} ${node}`,
   }));
   const x = place.x + (place.x > MIDDLE ? 36 : -196);
-  const offers = scene.isPlayed ? clientOffers(node, nthValue(shards.writes), open.length > 0) : undefined;
+  const offers = buttons?.client(node, nthValue(shards.writes), open.length > 0);
   return [
     { kind: 'machine', id: node, ...place, radius: 20, tone, isClient: true },
     label(`note ${node}`, note, { x: place.x, y: place.y + 38 }, 68),

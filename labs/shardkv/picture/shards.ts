@@ -83,9 +83,9 @@ export class Shards {
   readonly #told = new Set<string>();
   readonly #scene: Scene;
 
-  constructor(scene: Scene) {
+  constructor(scene: Scene, topology = topologyOf(scene.servers, scene.settings)) {
     this.#scene = scene;
-    this.topology = topologyOf(scene.servers, scene.settings);
+    this.topology = topology;
     this.all = Array.from({ length: SHARDS }, (_, shard) => ({ shard, group: NO_GROUP, number: 0 }));
   }
 

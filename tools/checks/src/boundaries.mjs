@@ -55,7 +55,12 @@ const LAYERS = [
     inTests: [],
   },
   {
-    from: 'labs/(?!(?:consensus|paxos|zab)/)[^/]+',
+    from: 'labs/reshard',
+    to: ['libs/api', 'libs/sentences', 'libs/linearizability', HARNESS, 'labs/shardkv'],
+    inTests: [],
+  },
+  {
+    from: 'labs/(?!(?:consensus|paxos|zab|reshard)/)[^/]+',
     to: ['libs/api', 'libs/sentences', 'libs/linearizability', 'libs/guest-machine', HARNESS],
     inTests: [],
   },

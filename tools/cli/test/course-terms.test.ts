@@ -59,7 +59,17 @@ test.each([
 });
 
 // A teacher's own lab needs neither a translation nor these links.
-const OUR_LABS = ['dynamo', 'kv', 'mapreduce', 'paxos', 'primary-backup', 'raft', 'reshard', 'shardkv', 'zab'];
+const OUR_LABS = [
+  'dynamo',
+  'kv',
+  'mapreduce',
+  'paxos',
+  'primary-backup',
+  'raft',
+  'reshard',
+  'shardkv',
+  'zab',
+];
 
 describe.each(OUR_LABS.map((id) => findLab(labs, id)))('the handout of $id', (lab) => {
   test.each([

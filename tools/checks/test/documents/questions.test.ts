@@ -8,7 +8,17 @@ import { GUIDES, withQuestionList } from './question-list.ts';
 
 const LABS = join(import.meta.dirname, '../../../../labs');
 // A teacher's own lab may ask questions in any way.
-const OUR_LABS = ['dynamo', 'kv', 'mapreduce', 'paxos', 'primary-backup', 'raft', 'reshard', 'shardkv', 'zab'];
+const OUR_LABS = [
+  'dynamo',
+  'kv',
+  'mapreduce',
+  'paxos',
+  'primary-backup',
+  'raft',
+  'reshard',
+  'shardkv',
+  'zab',
+];
 
 function stepsIn(lab: string, name: string): Step[] {
   return stepsOf(readFileSync(join(LABS, lab, name), 'utf8'), []);

@@ -56,6 +56,7 @@ import report from './report.json';
 import { REFUSALS } from './refused.ts';
 import { RESHARD } from './reshard.ts';
 import { RESHARD_EXPLAIN } from './reshard-explain.ts';
+import { RESHARD_PICTURE } from './reshard-picture.ts';
 import { RUNNER } from './runner.ts';
 import sentences from './sentences.json';
 import { SHARDKV } from './shardkv.ts';
@@ -109,6 +110,7 @@ const TABLES = {
   'primary-backup-picture': PRIMARY_BACKUP_PICTURE,
   'raft-picture': RAFT_PICTURE,
   'shardkv-picture': SHARDKV_PICTURE,
+  'reshard-picture': RESHARD_PICTURE,
   trace: TRACE,
   world: WORLD,
 };

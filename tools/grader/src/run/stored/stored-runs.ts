@@ -34,7 +34,17 @@ export interface StoredRunsOptions {
 const MOST_OPEN = 4;
 
 /** An upgrade changes the sources of these labs, and of no others. */
-const OUR_LABS = ['dynamo', 'kv', 'mapreduce', 'paxos', 'primary-backup', 'raft', 'reshard', 'shardkv', 'zab'];
+const OUR_LABS = [
+  'dynamo',
+  'kv',
+  'mapreduce',
+  'paxos',
+  'primary-backup',
+  'raft',
+  'reshard',
+  'shardkv',
+  'zab',
+];
 
 /** Wraps an engine so that it reuses the runs stored in a folder, and stores new runs there. */
 export function withStoredRuns(engine: Engine, folder: string, options: StoredRunsOptions = {}): Engine {

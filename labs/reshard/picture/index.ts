@@ -1,0 +1,82 @@
+import { painterOf, type Offers } from '@lockstep/lab-shardkv/picture';
+import { Shards } from '@lockstep/lab-shardkv/picture/shards';
+import { say as sayShared } from '@lockstep/lab-shardkv/picture/words';
+import type { Fact, Painter, Piece, Scene } from '@lockstep/test-harness/explain';
+import { rolesOf } from '../src/roles.ts';
+import type { ReshardSeen } from '../src/seen.ts';
+import { adopt, beginChange } from './changes.ts';
+import { say } from './words.ts';
+
+/** The key that a player reads and writes. Its shard moves when group 2 joins. */
+const KEY = 's';
+
+/** The sharded store's picture, with the store for configurations below the controllers. */
+export function picture(scene: Scene): Painter<ReshardSeen> {
+  const shards = new Shards(scene, { ...rolesOf(scene.nodes), otherControllers: [], administrators: [] });
+  const painter = painterOf(scene, shards, offersOf(scene, shards));
+  const [id = ''] = scene.servers;
+  const store: Piece = { kind: 'machine', id, x: painter.width / 2, y: 124, radius: 18, tone: 'plain' };
+
+  function see(fact: Fact<ReshardSeen>): boolean {
+    // The other lab's painter would look for configurations in the groups' logs.
+    if (fact.kind === 'applied') return false;
+    if (fact.kind !== 'seen') return painter.see(fact);
+    const { seen } = fact;
+    switch (seen.kind) {
+      case 'asked':
+        if (seen.request.method === 'changeTo') beginChange(scene, shards, seen.request.config);
+        return true;
+      case 'told':
+        if (seen.config !== undefined) adopt(scene, shards, seen.config);
+        return true;
+      case 'returned':
+        // The picture doesn't show the outcome of a write, so an unknown one can be any.
+        return painter.see({
+          ...fact,
+          seen: { ...seen, output: typeof seen.output === 'string' ? false : seen.output },
+        });
+      default:
+        return painter.see({ ...fact, seen });
+    }
+  }
+
+  return { ...painter, see, draw: () => [...painter.draw(), store] };
+}
+
+function offersOf(scene: Scene, shards: Shards): Offers {
+  return {
+    controller: () => [
+      {
+        label: say('recover', {}),
+        says: say('recovers', {}),
+        call: ['beginRecovery'],
+        isOff: scene.isDown('admin'),
+      },
+    ],
+    group(id) {
+      const { members } = shards;
+      const call = ['beginChange', id] as const;
+      const isOff = scene.isDown('admin') || members.values().every((one) => one === id);
+      return members.has(id)
+        ? [{ label: sayShared('leave', {}), says: sayShared('leaves', { id }), call, isOff }]
+        : [{ label: sayShared('join', {}), says: sayShared('joins', { id }), call, isOff }];
+    },
+    client(node, value, isWaiting) {
+      const isOff = isWaiting || scene.isDown(node);
+      return [
+        {
+          label: say('write', { value }),
+          says: say('writes', { node, value, key: KEY }),
+          call: ['beginWrite', node, KEY, value],
+          isOff,
+        },
+        {
+          label: sayShared('read', {}),
+          says: say('reads', { node, key: KEY }),
+          call: ['beginRead', node, KEY],
+          isOff,
+        },
+      ];
+    },
+  };
+}
