@@ -3,7 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Host, KvOptions, NodeId, Raft, RaftStatus, ShardDeps, StartRaft } from '@lockstep/api';
-import { closeToOthers } from '@lockstep/files';
+import { closeToOthers, messageOf } from '@lockstep/files';
 import { startHost, type ParentProcess, type RunningHost } from '@lockstep/host';
 import { backupCommand } from './backup/command.ts';
 import { readParts } from './backup/parts.ts';
@@ -11,11 +11,12 @@ import { openReceipts } from './backup/receipts.ts';
 import { Recorder } from './backup/recorder.ts';
 import { serveBackups } from './backup/service.ts';
 import { loadDynamo, loadKv, loadLog, loadRaft, loadShardKv } from './code.ts';
-import { markOutdated, startOnSoundDisk } from './disks/damaged.ts';
+import { markOutdated, readBehind, startOnSoundDisk, storeBehind } from './disks/damaged.ts';
 import { fence } from './disks/fence.ts';
 import { identityOf } from './disks/identity.ts';
 import { joinGroup } from './disks/join.ts';
 import { isReplacement, markReplacement } from './disks/lost.ts';
+import type { CopyChecks } from './disks/marks.ts';
 import { refuseIncompletePeers } from './disks/required-rpcs.ts';
 import { Roster } from './disks/roster.ts';
 import type { TakenFaults } from './faults/faulty-files.ts';
@@ -114,21 +115,12 @@ async function enroll(
       pollingLog: settings.logPolls ? host.scope('raft') : undefined,
       refused: (refused) => parent.send(newsOfRefused(settings, refused)),
     });
-  const outdated = (witness: NodeId): void => {
-    const reason = `${directory} is an old copy: ${witness} has seen later writes of ${id}`;
-    try {
-      markOutdated(directory, reason);
-    } finally {
-      parent.diskFailed(new Error(reason));
-    }
-  };
-  const forked = (peer: NodeId): void => parent.send({ kind: 'recovery', step: 'forked', servers: [peer] });
   await joinGroup(roster, {
     peers,
     mayFound,
     report: (recovery) => parent.send({ kind: 'recovery', ...recovery }),
     // An injected lying disk must reach the code under test, and not be replaced as an old copy.
-    ...(parent.faults === undefined ? { outdated, forked } : {}),
+    ...(parent.faults === undefined ? { copies: copyChecksOf(id, directory, parent) } : {}),
     shutOut: (by) => {
       const reason =
         `${by} knows another disk of ${id}, so one of them runs on an old folder. Move the old one away, so that ` +
@@ -139,6 +131,27 @@ async function enroll(
   });
   markReplacement(directory, false);
   return roster;
+}
+
+function copyChecksOf(id: NodeId, directory: string, parent: Starter): CopyChecks {
+  return {
+    behind: readBehind(directory),
+    storeBehind: (peers) => {
+      try {
+        storeBehind(directory, peers);
+      } catch (error) {
+        parent.diskFailed(new Error(messageOf(error)));
+      }
+    },
+    outdated: (witness) => {
+      const reason = `${directory} is an old copy: ${witness} has seen later writes of ${id}`;
+      try {
+        markOutdated(directory, reason);
+      } finally {
+        parent.diskFailed(new Error(reason));
+      }
+    },
+  };
 }
 
 /** The node stops only if the refused peers leave it no majority. Otherwise one of them could stop the cluster. */

@@ -21,3 +21,4 @@ export { topologyOf } from './machines.ts';
 export type { Size, Topology } from './machines.ts';
 export { ClusterRefused, FRONT_END, OtherCode } from './messages.ts';
 export type { Ending } from '@lockstep/host';
+export { explainDispute } from './disks/disputes.ts';

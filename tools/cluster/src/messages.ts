@@ -1,6 +1,7 @@
 import type { KvOptions, NodeId } from '@lockstep/api';
 import type { PeerAddress } from '@lockstep/host';
 import type { BackupHeader } from './backup/header.ts';
+import type { Dispute } from './disks/disputes.ts';
 import type { Membership } from './groups/membership.ts';
 
 /** The id of the process that clients connect to. Additional front ends get a number appended. */
@@ -117,9 +118,11 @@ export type Recovery =
   | { readonly step: 'answer' | 'majority'; readonly servers: readonly NodeId[] }
   /** It treats these servers as down until their Lockstep is upgraded. */
   | { readonly step: 'upgrade'; readonly servers: readonly NodeId[] }
-  /** It treats these servers as down, because their folders and its own come from different clones of the cluster. */
+  /** It treats these servers as down, because a majority shows that they come from another clone of the cluster. */
   | { readonly step: 'forked'; readonly servers: readonly NodeId[] }
-  | { readonly step: 'lost' | 'agreement' | 'election' | 'rejoined' };
+  /** Its log talks to no peer, until the step `forked` or `resumed`. */
+  | ({ readonly step: 'paused' } & Dispute)
+  | { readonly step: 'resumed' | 'lost' | 'agreement' | 'election' | 'rejoined' };
 
 /** The messages that a process sends to its parent. */
 export type News =

@@ -10,6 +10,7 @@ import {
 } from '@lockstep/test-harness/runner';
 import { endFounding, mayFound } from './backup/founding.ts';
 import { DataFolder } from './data-folder.ts';
+import { explainDispute, type Dispute } from './disks/disputes.ts';
 import { LostDisks } from './disks/lost.ts';
 import { isReference } from './disks/written-by.ts';
 import { Embedded } from './embedded.ts';
@@ -274,6 +275,8 @@ class ClusterRun {
   readonly #statuses = new Map<NodeId, Extract<News, { readonly kind: 'status' }>>();
   /** The latest counts from each process that accepts clients. */
   readonly #answered = new Map<NodeId, Extract<News, { readonly kind: 'answered' }>>();
+  /** The servers that have paused their logs. */
+  readonly #disputes = new Map<NodeId, Dispute>();
   readonly #lostDisks: LostDisks;
   readonly #topology: Topology;
   readonly #leaders = new Map<string, Leader>();
@@ -375,6 +378,8 @@ class ClusterRun {
   #noteEnd(id: NodeId, ending: Ending): boolean {
     if (!this.#shouldRun(id)) return false;
     this.#failedStarts.set(id, (this.#failedStarts.get(id) ?? 0) + 1);
+    this.#disputes.delete(id);
+    this.#refuseIfDeadlocked();
     const settings = this.#settings.find((each) => each.id === id);
     if (settings === undefined || (this.#keepsCrashing(id) && !this.#canSpare(settings))) {
       this.#outcome.resolve({ end: 'failed', id, ending });
@@ -401,9 +406,25 @@ class ClusterRun {
     if (system === 'dynamo') return isAnyLeft;
     // We can't see the other machines. If the server has never started here, its code is the likely cause.
     if (machines !== undefined) return isAnyLeft && this.#lostDisks.hasStarted(settings.id);
-    const { servers } = settings.place.group;
-    const left = servers.filter((id) => !this.#keepsCrashing(id) && !this.#lostDisks.isLost(id));
-    return 2 * left.length > servers.length;
+    return this.#hasMajority(settings.place.group.servers);
+  }
+
+  #hasMajority(servers: readonly NodeId[], stuck: readonly NodeId[] = []): boolean {
+    const isOut = (id: NodeId): boolean => this.#keepsCrashing(id) || this.#lostDisks.isLost(id);
+    return 2 * servers.filter((id) => !isOut(id) && !stuck.includes(id)).length > servers.length;
+  }
+
+  /** Stops the cluster if disputes that no server can settle leave a group without a majority. */
+  #refuseIfDeadlocked(): void {
+    for (const { servers } of this.#groups) {
+      const stuck = [...this.#disputes].filter(
+        ([id, { awaited }]) => servers.includes(id) && awaited.every((peer) => this.#keepsCrashing(peer)),
+      );
+      const [first] = stuck;
+      const ids = stuck.map(([id]) => id);
+      if (first !== undefined && !this.#hasMajority(servers, ids))
+        this.#outcome.reject(new ClusterRefused(explainDispute(...first)));
+    }
   }
 
   /** Runs `action`, and stops the cluster with the error if it throws. */
@@ -418,11 +439,15 @@ class ClusterRun {
 
   #note(id: NodeId, news: News): void {
     const { events } = this.#options;
-    if (news.kind !== 'recovery' || news.step !== 'damaged') this.#failedStarts.delete(id);
+    // A server that reports one of these steps hasn't started yet.
+    if (news.kind !== 'recovery' || !['damaged', 'paused'].includes(news.step)) this.#failedStarts.delete(id);
     switch (news.kind) {
       case 'recovery':
         if (news.step === 'lost') events?.diskLost?.(id);
-        return events?.recovery?.(id, news);
+        if (news.step === 'paused') this.#disputes.set(id, news);
+        if (news.step === 'forked' || news.step === 'resumed') this.#disputes.delete(id);
+        events?.recovery?.(id, news);
+        return this.#refuseIfDeadlocked();
       case 'status':
         this.#statuses.set(id, news);
         events?.up?.(id);

@@ -99,7 +99,7 @@ export class Store implements AsyncDisposable {
     });
   }
 
-  /** Resolves once each server runs or has failed to start, and clients can connect. */
+  /** Resolves once each server runs, has paused or has failed to start, and clients can connect. */
   settled(): Promise<void> {
     return this.until(() => {
       const isSettled = this.servers.every((id) => this.#up.has(id) || this.#failed.has(id));
@@ -175,6 +175,7 @@ export class Store implements AsyncDisposable {
       },
       recovery: (id, recovery) => {
         if (recovery.step === 'forked') note(`${id} treats ${recovery.servers.join(', ')} as down`);
+        if (recovery.step === 'paused') this.#failed.add(id);
         if (recovery.step === 'rejoined') note(`${id} has rejoined`);
       },
     };

@@ -1,6 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import type { NodeId } from '@lockstep/api';
 import { writeWhole } from '@lockstep/files';
 import { CorruptDiskError, syncFolder, type RunningHost } from '@lockstep/host';
 import type { Recovery, Settings } from '../messages.ts';
@@ -14,6 +15,22 @@ const GIVE_UP_MS = 3_000;
 
 /** A disk's directory has this file once it's known to be an old copy. The file gives the reason. */
 const OUTDATED = 'outdated';
+
+/** A disk's directory has this file while peers claim that it's an old copy. The file lists them. */
+const BEHIND = 'behind';
+
+/** Returns the peers that have seen later writes of a disk, unless a majority has overruled them. */
+export function readBehind(directory: string): NodeId[] {
+  const file = join(directory, BEHIND);
+  return existsSync(file) ? (readFileSync(file, 'utf8').match(/.+/g) ?? []) : [];
+}
+
+/** Sets the result of {@link readBehind}. */
+export function storeBehind(directory: string, peers: readonly NodeId[]): void {
+  const file = join(directory, BEHIND);
+  if (peers.length === 0) rmSync(file, { force: true });
+  else writeWhole(file, peers.join('\n'), { isPrivate: true });
+}
 
 /** Makes every later start treat a disk as damaged, even if the peer that knew better is down by then. */
 export function markOutdated(directory: string, reason: string): void {

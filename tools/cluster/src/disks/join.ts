@@ -9,7 +9,6 @@ const ASK_AGAIN_MS = 200;
 export interface JoinOptions extends MarkOptions {
   /** True at the first start after a restore. A machine may be gone by then, so a bare majority founds the cluster. */
   readonly mayFound: boolean;
-  readonly report: (recovery: Recovery) => void;
   /** Called if a peer accepts only another disk for this server. */
   readonly shutOut: (by: NodeId) => void;
 }
@@ -102,8 +101,14 @@ async function introduce(roster: Roster, peer: NodeId, { shutOut }: JoinOptions)
     const answer = await roster.greet(peer);
     if (answer === undefined || answer.disks[peer] !== roster.disks.get(peer)) continue;
     if (answer.disks[roster.host.id] === roster.own) return;
-    if (answer.state === 'member') return shutOut(peer);
+    if (isUndisputed(answer)) return shutOut(peer);
   }
+}
+
+/** An old copy or a clone may know another disk too. Its log runs only once it has looked for disputes. */
+function isUndisputed({ log, views = {} }: Answer): boolean {
+  const relations = Object.values(views).map(({ relation }) => relation);
+  return log !== undefined && !relations.includes('behind') && !relations.includes('forked');
 }
 
 async function greetAll(

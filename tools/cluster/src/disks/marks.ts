@@ -1,81 +1,157 @@
 import type { NodeId } from '@lockstep/api';
-import type { Roster } from './roster.ts';
+import type { Recovery } from '../messages.ts';
+import { Jury, type Meeting, type Relation } from './disputes.ts';
+import type { Answer, Mark, Roster } from './roster.ts';
 
 /*
  * An old copy of a disk has the right id, so the peers also remember how far each disk has come.
  *
  * A disk has a counter for each peer, its mark. It raises the mark at each boot and after its log has written. It
- * stores the new mark before it sends it. So a peer that has seen a higher mark proves that the disk has lost writes.
+ * stores the new mark before it sends it. So a peer that has seen a mark that the disk lacks proves a loss of writes.
  *
  * One counter for all peers wouldn't do: while a witness is down, an old copy could count past the mark that it knows.
  *
- * Two clones of a cluster can count to the same marks with different logs. So each mark also has a random tag, and
- * servers whose tags don't fit treat each other as down. Either side may have acknowledged writes, so both disks stay.
+ * Two clones of a cluster can count to the same number with different logs. So a mark also names the boot that raised
+ * it, and a disk remembers how far each of its boots has counted. disputes.ts decides what a missing mark means.
  */
 
-const RAISE_EVERY_MS = 200;
+const GREET_EVERY_MS = 200;
 
-/** A peer that is an old copy rejects marks too, but only until it finds that out. */
-const REPORT_AFTER_REJECTIONS = 10;
+/** What a server does about old copies and clones. */
+export interface CopyChecks {
+  /** The peers that this disk was behind when it last ran. They may be down by now. */
+  readonly behind: readonly NodeId[];
+  /** Must store that list for the next start, before it returns. */
+  readonly storeBehind: (peers: readonly NodeId[]) => void;
+  /** Called once if a majority proves that this disk is an old copy. */
+  readonly outdated: (witness: NodeId) => void;
+}
 
 /** The options of {@link exchangeMarks}. */
 export interface MarkOptions {
   readonly peers: readonly NodeId[];
-  /** Called once if a peer proves that this disk is an old copy. Without it, the disk is trusted anyway. */
-  readonly outdated?: (witness: NodeId) => void;
-  /** Called if a peer's disk comes from another clone of the cluster. Without it, the peer is trusted anyway. */
-  readonly forked?: (peer: NodeId) => void;
+  readonly report: (recovery: Recovery) => void;
+  /** Without it, all disks are trusted. */
+  readonly copies?: CopyChecks;
 }
 
 /**
- * Keeps raising this disk's marks. Resolves once every peer has had the chance to object, and never if one did. The
+ * Keeps raising this disk's marks. Resolves once every peer has had the chance to object, and no dispute is open. The
  * log talks only to the peers that have checked the disk in this boot, so a peer that is down now objects in time too.
  */
-export async function exchangeMarks(roster: Roster, { peers, outdated, forked }: MarkOptions): Promise<void> {
-  let isOutdated = false;
+export async function exchangeMarks(roster: Roster, { peers, report, copies }: MarkOptions): Promise<void> {
+  if (copies !== undefined) return new Exchange(roster, { peers, report, copies }).run();
+  for (const peer of peers) roster.checkedBy.add(peer);
+}
+
+/** The marks that one boot of a server exchanges with its peers. */
+class Exchange {
+  readonly #roster: Roster;
+  readonly #options: Required<MarkOptions>;
+  readonly #meetings = new Map<NodeId, Meeting>();
+  /** The last mark that each peer has seen of this disk. */
+  readonly #seenBy = new Map<NodeId, Mark>();
   /** The number of the log's writes that each peer's mark covers. */
-  const covered = new Map<NodeId, number>();
-  /** The peers that have stored their current mark. */
-  const informed = new Set<NodeId>();
-  /** How many greetings in a row each peer has rejected. */
-  const rejections = new Map<NodeId, number>();
+  readonly #covered = new Map<NodeId, number>();
+  /** The peers that fit this disk, and have stored a mark of this boot. */
+  readonly #checked = new Set<NodeId>();
+  /** A verdict outlasts its majority, until the stranger shows another mark. */
+  readonly #strangers = new Set<NodeId>();
+  #behind: readonly NodeId[];
+  #reported = JSON.stringify({ step: 'resumed' } satisfies Recovery);
+  #isPaused = false;
+  #isOutdated = false;
 
-  const showMark = async (peer: NodeId): Promise<void> => {
-    const answer = await roster.greet(peer);
-    if (isOutdated || answer?.disks[roster.host.id] !== roster.own) return;
-    if (outdated !== undefined && (answer.seenMark ?? 0) > roster.markFor(peer)) {
-      isOutdated = true;
-      roster.checkedBy.clear();
-      outdated(peer);
-    } else if (forked !== undefined && answer.isForked === true) {
-      roster.checkedBy.delete(peer);
-      const count = (rejections.get(peer) ?? 0) + 1;
-      rejections.set(peer, count);
-      if (count === REPORT_AFTER_REJECTIONS) forked(peer);
-    } else {
-      rejections.delete(peer);
-      informed.add(peer);
-    }
-  };
-  const raiseMark = async (peer: NodeId): Promise<void> => {
-    if (!informed.has(peer)) await showMark(peer);
-    if (informed.has(peer) && covered.get(peer) !== roster.logWrites) {
-      covered.set(peer, roster.logWrites);
-      informed.delete(peer);
-      await roster.raiseMark(peer);
-      await showMark(peer);
-    }
-    if (informed.has(peer) && !isOutdated) roster.checkedBy.add(peer);
-  };
-  const keepRaising = async (peer: NodeId): Promise<void> => {
-    while (!isOutdated) {
-      await roster.host.clock.sleep(RAISE_EVERY_MS);
-      await raiseMark(peer);
-    }
-  };
+  constructor(roster: Roster, options: Required<MarkOptions>) {
+    this.#roster = roster;
+    this.#options = options;
+    this.#behind = options.copies.behind;
+    for (const peer of this.#behind) this.#meetings.set(peer, { relation: 'behind' });
+  }
 
-  await Promise.all(peers.map(raiseMark));
-  if (isOutdated) await new Promise<never>(() => undefined);
-  // Only a failed write rejects, and the host reports that.
-  for (const peer of peers) keepRaising(peer).catch(() => undefined);
+  async run(): Promise<void> {
+    const { peers } = this.#options;
+    this.#judge();
+    await Promise.all(peers.map((peer) => this.#exchangeWith(peer)));
+    // Only a failed write rejects, and the host reports that.
+    for (const peer of peers) this.#keepExchanging(peer).catch(() => undefined);
+    while (this.#isPaused) await this.#roster.host.clock.sleep(GREET_EVERY_MS);
+  }
+
+  /** An idle server greets too, because a peer may come back with another folder. */
+  async #keepExchanging(peer: NodeId): Promise<void> {
+    while (!this.#isOutdated) {
+      await this.#roster.host.clock.sleep(GREET_EVERY_MS);
+      await this.#exchangeWith(peer);
+    }
+  }
+
+  async #exchangeWith(peer: NodeId): Promise<void> {
+    const roster = this.#roster;
+    if (!(await this.#meet(peer)) || this.#covered.get(peer) === roster.logWrites) return;
+    this.#covered.set(peer, roster.logWrites);
+    await roster.raiseMark(peer);
+    await this.#meet(peer);
+  }
+
+  /** Returns true if the peer has answered, and fits this disk. */
+  async #meet(peer: NodeId): Promise<boolean> {
+    const roster = this.#roster;
+    const mayShow = this.#covered.has(peer) && this.#meetings.get(peer)?.relation === 'fits';
+    const before = this.#seenBy.get(peer);
+    const answer = await roster.greet(peer, {}, mayShow ? before : undefined);
+    if (answer === undefined || this.#isOutdated) return false;
+    const seen = { count: answer.seenMark ?? 0, boot: answer.seenBoot };
+    const relation = this.#relationTo(peer, answer, seen);
+    if (seen.count !== before?.count || seen.boot !== before.boot) this.#strangers.delete(peer);
+    this.#seenBy.set(peer, seen);
+    const views = answer.state === 'member' ? answer.views : undefined;
+    this.#meetings.set(peer, { relation, boot: answer.boot, views });
+    roster.views.set(peer, { relation, boot: answer.boot });
+    if (relation !== 'fits') this.#checked.delete(peer);
+    else if (mayShow && seen.count === roster.markFor(peer)) this.#checked.add(peer);
+    this.#judge();
+    return relation === 'fits';
+  }
+
+  #relationTo(peer: NodeId, answer: Answer, seen: Mark): Relation {
+    const roster = this.#roster;
+    const isAccepted = answer.disks[roster.host.id] === roster.own;
+    const isBehind = isAccepted && !roster.hasMark(peer, seen);
+    const isSameDisk = isAccepted && answer.disks[peer] === roster.disks.get(peer);
+    // A witness that has lost its disk, or is on another one, doesn't take back what it has seen.
+    if (this.#behind.includes(peer) && !(isSameDisk && answer.state === 'member')) return 'behind';
+    const isPeerBehind = isSameDisk ? answer.lacksMark === true : roster.hasRetired(peer, answer.disks[peer]);
+    if (isBehind) return isPeerBehind ? 'forked' : 'behind';
+    return isSameDisk && !isPeerBehind ? 'fits' : 'ahead';
+  }
+
+  #judge(): void {
+    const { peers, copies } = this.#options;
+    const { checkedBy } = this.#roster;
+    const jury = new Jury(peers, this.#meetings);
+    for (const peer of peers) if (jury.isStranger(peer)) this.#strangers.add(peer);
+    const strangers = peers.filter((peer) => this.#strangers.has(peer));
+    const dispute = jury.dispute(strangers);
+    this.#isPaused = dispute !== undefined;
+    checkedBy.clear();
+    if (dispute === undefined) for (const peer of this.#checked) checkedBy.add(peer);
+
+    const behind = dispute?.behind ?? [];
+    if (behind.join() !== this.#behind.join()) copies.storeBehind(behind);
+    this.#behind = behind;
+
+    const witness = dispute && jury.witnessIn(dispute);
+    if (witness !== undefined) {
+      this.#isOutdated = true;
+      copies.outdated(witness);
+    } else if (dispute !== undefined) this.#report({ step: 'paused', ...dispute });
+    else this.#report(strangers.length > 0 ? { step: 'forked', servers: strangers } : { step: 'resumed' });
+  }
+
+  #report(recovery: Recovery): void {
+    const text = JSON.stringify(recovery);
+    if (text !== this.#reported) this.#options.report(recovery);
+    this.#reported = text;
+  }
 }

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { CallContext, Host, NodeId } from '@lockstep/api';
+import type { View } from './disputes.ts';
 
 /** A `new` disk doesn't know yet whether it replaces a `lost` one. Only a `member` runs its log. */
 export type DiskState = 'new' | 'lost' | 'member';
@@ -28,25 +29,35 @@ export interface Answer {
   readonly setup: string;
   /** Absent until its log runs. */
   readonly log?: LogStatus | undefined;
-  /** The highest mark that it has seen of the caller's disk, if any. marks.ts explains marks. */
+  /** The last mark that it has seen of the caller's disk, if any. marks.ts explains marks. */
   readonly seenMark?: number | undefined;
-  /** True if the caller's mark doesn't follow the last one that this server has seen of that disk. */
-  readonly isForked?: boolean;
+  /** The boot that raised that mark. */
+  readonly seenBoot?: string | undefined;
+  /** True if its disk lacks the mark that the caller has seen of it. */
+  readonly lacksMark?: boolean;
+  /** The random id of its current boot. */
+  readonly boot?: string;
+  /** How it relates to each peer that it has met in this boot. */
+  readonly views?: Readonly<Record<NodeId, View>>;
 }
 
-/** The random tag of a mark, which a clone of the disk can't draw again. */
-export interface MarkTag {
-  readonly mark: number;
-  readonly tag: string;
-  /** The tag of the mark before it. */
-  readonly previous: string | undefined;
+/** How far a disk has come. */
+export interface Mark {
+  readonly count: number;
+  /** The boot that raised the mark. Releases up to 2.0.0 name none. */
+  readonly boot?: string | undefined;
 }
 
 /** What a server tells a peer about its disk. */
 export interface Greeting extends Demand {
   readonly disk: string;
+  /** The last mark that the caller has seen of the peer's disk. */
+  readonly seen?: Mark;
+  /** The caller's new mark, and the boot that raised it. */
   readonly mark?: number;
-  readonly tag?: MarkTag | undefined;
+  readonly boot?: string;
+  /** The mark that the new one replaces. If the peer has seen another, it keeps that as evidence. */
+  readonly after?: Mark;
 }
 
 /** The RPCs that the servers of a group use to track each other's disks. */
@@ -65,8 +76,8 @@ const OWN = 'own';
 const OF = 'of ';
 const MARK_FOR = 'mark for ';
 const SEEN_MARK = 'seen mark of ';
-const TAG_FOR = 'tag for ';
-const SEEN_TAG = 'seen tag of ';
+const BOOT_MARK = 'boot mark ';
+const SEEN_BOOT = 'seen boot of ';
 const IDENTITY = 'identity';
 
 /** A leader gives way by falling silent. It then serves again for a while, in case its log never replaces it. */
@@ -85,14 +96,19 @@ export class Roster {
   readonly refused = new Set<NodeId>();
   /** The peers that have found no sign that this disk is an old copy. Its log treats the others as down. */
   readonly checkedBy = new Set<NodeId>();
+  /** How this server relates to each peer that it has met in this boot. */
+  readonly views = new Map<NodeId, View>();
   /** The number of writes that the log has started in this boot. */
   logWrites = 0;
   /** This disk's stored marks, by peer. */
   readonly #marks = new Map<NodeId, number>();
   /** The highest marks of other disks, by their ids. */
   readonly #seenMarks = new Map<string, number>();
-  readonly #tags = new Map<NodeId, MarkTag>();
-  readonly #seenTags = new Map<string, MarkTag>();
+  /** The last mark that each boot of this disk has raised, by peer and boot. */
+  readonly #bootMarks = new Map<string, number>();
+  /** The last marks of other disks that named their boot, by the disks' ids. */
+  readonly #seenBoots = new Map<string, Mark>();
+  readonly #boot = randomUUID();
   #state: DiskState = 'new';
   #stored = Promise.resolve();
   #silence = { lastTerm: -1, since: -Infinity };
@@ -113,8 +129,8 @@ export class Roster {
       load(OF, this.disks),
       load(MARK_FOR, this.#marks),
       load(SEEN_MARK, this.#seenMarks),
-      load(TAG_FOR, this.#tags),
-      load(SEEN_TAG, this.#seenTags),
+      load(BOOT_MARK, this.#bootMarks),
+      load(SEEN_BOOT, this.#seenBoots),
     ]);
     this.disks.set(this.host.id, own?.id ?? id);
     // Persist the id before any server sees it, so that it is the same after a crash.
@@ -154,21 +170,36 @@ export class Roster {
     return this.#marks.get(peer) ?? 0;
   }
 
+  /** True if this disk has raised a mark that a peer has seen. */
+  hasMark(peer: NodeId, { count, boot }: Mark): boolean {
+    const reached = boot === undefined ? this.#marks.get(peer) : this.#bootMarks.get(`${peer} ${boot}`);
+    return count <= (reached ?? 0);
+  }
+
+  /** True if this server has worked with that disk of a peer, and has accepted another one since. */
+  hasRetired(peer: NodeId, disk: string | undefined): boolean {
+    return disk !== undefined && disk !== this.disks.get(peer) && this.#seenMarks.has(disk);
+  }
+
   /** Greetings carry the new mark only once it's stored. Otherwise a crash would look like an old copy. */
   async raiseMark(peer: NodeId): Promise<void> {
     const mark = this.markFor(peer) + 1;
-    const tag = { mark, tag: randomUUID(), previous: tagOf(mark - 1, this.#tags.get(peer))?.tag };
-    await this.#store({ [MARK_FOR + peer]: mark, [TAG_FOR + peer]: tag });
+    const key = `${peer} ${this.#boot}`;
+    await this.#store({ [MARK_FOR + peer]: mark, [BOOT_MARK + key]: mark });
     this.#marks.set(peer, mark);
-    this.#tags.set(peer, tag);
+    this.#bootMarks.set(key, mark);
   }
 
-  /** Exchanges disks with a peer. Returns undefined if it doesn't respond. */
-  async greet(id: NodeId, demand: Demand = {}): Promise<Answer | undefined> {
+  /**
+   * Exchanges disks with a peer. Returns undefined if it doesn't respond.
+   *
+   * @param after shows the peer the mark that this boot has raised, as the successor of this one.
+   */
+  async greet(id: NodeId, demand: Demand = {}, after?: Mark): Promise<Answer | undefined> {
     const peer = this.host.peer<DisksRpc>(id);
     const before = this.disks.get(id);
-    const mark = this.markFor(id);
-    const greeting = { ...demand, disk: this.own, mark, tag: tagOf(mark, this.#tags.get(id)) };
+    const shown = after && { mark: this.markFor(id), boot: this.#boot, after };
+    const greeting = { ...demand, ...shown, disk: this.own, seen: this.#seenOf(before ?? '') };
     const answer = await peer.greet(greeting).catch(() => undefined);
     const disk = answer?.disks[id];
     if (answer === undefined || disk === undefined) return undefined;
@@ -177,16 +208,19 @@ export class Roster {
     return answer;
   }
 
-  async #answer(from: NodeId, { disk, mark = 0, tag, replaces, lastTerm }: Greeting): Promise<Answer> {
+  async #answer(from: NodeId, greeting: Greeting): Promise<Answer> {
+    const { disk, seen, replaces, lastTerm } = greeting;
     this.#accept(from, disk, replaces);
-    const isForked = !follows(tag, tagOf(this.#seenMarks.get(disk), this.#seenTags.get(disk)));
-    const seenMark = isForked ? this.#seenMarks.get(disk) : this.#noteMark(disk, mark, tag);
+    const lacksMark = seen !== undefined && !this.hasMark(from, seen);
+    if (!lacksMark && disk === this.disks.get(from)) this.#noteMark(greeting);
+    const { count: seenMark, boot: seenBoot } = this.#seenOf(disk);
     const now = this.host.clock.now();
     const isDue = now > this.#silence.since + SILENT_EVERY_MS;
     if (lastTerm !== undefined && (isDue || lastTerm > this.#silence.lastTerm))
       this.#silence = { lastTerm, since: now };
     const disks = Object.fromEntries(this.disks);
-    const answer = { disks, state: this.#state, setup: this.setup, log: this.log(), seenMark, isForked };
+    const marks = { seenMark, seenBoot, lacksMark, boot: this.#boot, views: Object.fromEntries(this.views) };
+    const answer = { disks, state: this.#state, setup: this.setup, log: this.log(), ...marks };
     await this.#stored;
     return answer;
   }
@@ -199,29 +233,24 @@ export class Roster {
     this.#store({ [OF + id]: disk }).catch(() => undefined);
   }
 
-  /** Returns the highest mark of that disk. */
-  #noteMark(disk: string, mark: number, tag: MarkTag | undefined): number {
-    const seen = this.#seenMarks.get(disk) ?? 0;
-    if (mark <= seen) return seen;
+  #seenOf(disk: string): Mark {
+    const count = this.#seenMarks.get(disk) ?? 0;
+    const named = this.#seenBoots.get(disk);
+    // After a downgrade, the count may have gone on without its boot.
+    return named?.count === count ? named : { count };
+  }
+
+  #noteMark({ disk, mark = 0, boot, after }: Greeting): void {
+    const seen = this.#seenOf(disk);
+    const follows = after === undefined || (after.count === seen.count && after.boot === seen.boot);
+    if (mark <= seen.count || !follows) return;
+    const named = { count: mark, boot };
     this.#seenMarks.set(disk, mark);
-    if (tag !== undefined) this.#seenTags.set(disk, tag);
-    this.#store({ [SEEN_MARK + disk]: mark, [SEEN_TAG + disk]: tag }).catch(() => undefined);
-    return mark;
+    this.#seenBoots.set(disk, named);
+    this.#store({ [SEEN_MARK + disk]: mark, [SEEN_BOOT + disk]: named }).catch(() => undefined);
   }
 
   #store(batch: Record<string, unknown>): Promise<void> {
     return (this.#stored = this.#stored.then(() => this.host.disk.write(batch)));
   }
-}
-
-/** Returns the tag if it belongs to this mark. A release without tags raises only the mark. */
-function tagOf(mark: number | undefined, tag: MarkTag | undefined): MarkTag | undefined {
-  return tag?.mark === mark ? tag : undefined;
-}
-
-/** A disk raises a mark only once the peer has stored it. So it shows the mark that the peer has seen, or the next. */
-function follows(shown: MarkTag | undefined, seen: MarkTag | undefined): boolean {
-  // A lower mark comes from a delayed greeting, or from an old copy that will learn of the higher one.
-  if (shown === undefined || seen === undefined || shown.mark < seen.mark) return true;
-  return seen.tag === (shown.mark === seen.mark ? shown.tag : shown.previous);
 }

@@ -1,6 +1,7 @@
 import type { Disk, Host, NodeId } from '@lockstep/api';
 import { joinGroup } from '../../src/disks/join.ts';
 import { DISKS, Roster } from '../../src/disks/roster.ts';
+import type { Recovery } from '../../src/messages.ts';
 
 /** The simulator can't lose a disk. So each disk is a scope, and the script chooses which one is in a machine. */
 export class Drives {
@@ -8,6 +9,8 @@ export class Drives {
   readonly inserted = new Map<NodeId, number>();
   /** What each server has last reported. */
   readonly steps = new Map<NodeId, string>();
+  /** The peers that each disk is known to be behind. */
+  readonly behind = new Map<string, readonly NodeId[]>();
   setup = 'kv';
   mayFound = false;
 
@@ -28,9 +31,12 @@ export class Drives {
     await joinGroup(roster, {
       peers,
       mayFound: this.mayFound,
-      report: (recovery) => this.steps.set(id, Object.values(recovery).join(' ')),
-      outdated: (witness) => this.steps.set(id, `outdated, says ${witness}`),
-      forked: (peer) => this.steps.set(id, `forked from ${peer}`),
+      report: (recovery) => this.steps.set(id, describe(recovery)),
+      copies: {
+        behind: this.behind.get(name) ?? [],
+        storeBehind: (witnesses) => this.behind.set(name, witnesses),
+        outdated: (witness) => this.steps.set(id, `outdated, says ${witness}`),
+      },
       shutOut: () => {
         isShutOut = true;
         this.steps.set(id, 'shut out');
@@ -39,6 +45,13 @@ export class Drives {
     if (!isShutOut) this.steps.set(id, 'runs');
     return { host, roster };
   }
+}
+
+function describe(recovery: Recovery): string {
+  if (recovery.step !== 'paused') return Object.values(recovery).join(' ');
+  const { behind, forked, awaited } = recovery;
+  if (awaited.length > 0) return `awaits ${awaited.join()}`;
+  return forked.length > 0 ? `stuck, forked from ${forked.join()}` : `stuck behind ${behind.join()}`;
 }
 
 function withDisk(host: Host, store: Host): Host {

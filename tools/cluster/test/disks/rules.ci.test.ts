@@ -286,7 +286,9 @@ test.each(['has restarted', 'has written'])('a copy is outdated once its origina
     group.cluster.crash('n2');
     await group.insert(0, 'n1');
     await group.insert(1, 'n3');
-    expect(group.steps.get('n3')).toBe('outdated, says n1');
+    expect(group.steps.get('n3')).toBe('awaits n2');
+    await group.insert(0, 'n2');
+    expect(group.steps.get('n3')).toMatch(/^outdated/);
   }),
 );
 
@@ -326,19 +328,6 @@ test('a witness that returns never talks to an old copy, even before it has obje
       expect(await group.reaches('n3', 'n1')).toBe(false);
       await group.cluster.sleep(5);
     }
-  }));
-
-test('a disk from a clone that has counted to the same marks is cut off, and the others go on', () =>
-  play(3, async (group) => {
-    const { servers } = group.cluster;
-    for (const id of servers) await group.cluster.server(id).copyDisk(1);
-    await group.insert(0, ...servers);
-    await group.insert(1, ...servers);
-    await group.insert(0, 'n3');
-    expect([await group.reaches('n3', 'n1'), await group.reaches('n1', 'n3')]).toEqual([false, false]);
-    expect(await group.reaches('n1', 'n2')).toBe(true);
-    await group.cluster.sleep(2_500);
-    expect(group.steps.get('n3')).toMatch(/^forked from/);
   }));
 
 test('a replacement with other options is refused before it shuts the old disk out', () =>

@@ -1,4 +1,12 @@
-import type { ClusterEvents, Ending, Leader, Recovery, ReplicaGroup, ShardMove } from '@lockstep/cluster';
+import {
+  explainDispute,
+  type ClusterEvents,
+  type Ending,
+  type Leader,
+  type Recovery,
+  type ReplicaGroup,
+  type ShardMove,
+} from '@lockstep/cluster';
 import { describeEnding } from '@lockstep/mr';
 import { fit } from '@lockstep/test-harness/text';
 import { said, type Io } from '../../terminal/io.ts';
@@ -159,8 +167,17 @@ function describeRecovery(io: Io, id: string, recovery: Recovery): string {
     case 'forked':
       return said(
         io,
-        `${id} treats ${servers} as down, because they come from different clones: move the wrong folder away`,
+        `${id} goes on without ${servers}, from another clone of the cluster: move those folders away, and restart`,
       );
+    case 'paused':
+      return recovery.awaited.length === 0
+        ? said(io, explainDispute(id, recovery))
+        : said(
+            io,
+            `${id} is waiting for ${recovery.awaited.join(', ')}, to tell which folder is an old copy or a clone`,
+          );
+    case 'resumed':
+      return said(io, `${id} fits the other servers again, and continues`);
     case 'majority':
       return [
         said(

@@ -1,0 +1,124 @@
+import type { NodeId } from '@lockstep/api';
+
+/*
+ * Two servers that meet ask the same question of each other: does your disk have the last mark that I saw of it?
+ *
+ * If only one disk lacks its mark, that disk is behind. If both do, each server has met another copy of the other, so
+ * they come from different clones. A rollback alone never looks like that to a server that wasn't rolled back.
+ *
+ * A server that is behind a peer, or forked from it, pauses its log until a majority settles the dispute:
+ *
+ * - A majority fits this server, doesn't fit the peer, and has met another copy of the peer. The peer is then a
+ *   stranger, and this server goes on without it. The stranger keeps its disk, which may have acknowledged writes.
+ * - A majority fits the peer, and this server is only behind. It's then an old copy.
+ *
+ * Nothing is given up before that, so the order in which servers meet doesn't matter.
+ */
+
+/** How a server's disk relates to a peer's. It's `ahead` of any other peer that it can't work with. */
+export type Relation = 'fits' | 'behind' | 'ahead' | 'forked';
+
+/** A server's relation to one boot of a peer. The peer's next boot may have another folder. */
+export interface View {
+  readonly relation: Relation;
+  /** Absent if the relation is only remembered from an earlier start. */
+  readonly boot?: string | undefined;
+}
+
+/** What a server has learned from a peer's last answer. */
+export interface Meeting extends View {
+  /** The peer's own views. Absent if its disk is empty, and so has no say. */
+  readonly views?: Readonly<Record<NodeId, View | undefined>> | undefined;
+}
+
+/** The last meeting with each peer that has answered. */
+export type Meetings = ReadonlyMap<NodeId, Meeting>;
+
+/** Why a server has paused its log. */
+export interface Dispute {
+  /** The peers that have seen later writes of this server. */
+  readonly behind: readonly NodeId[];
+  /** The peers that come from another clone. */
+  readonly forked: readonly NodeId[];
+  /** The peers that not everyone has met yet. If there are none, only the user can settle the dispute. */
+  readonly awaited: readonly NodeId[];
+}
+
+/** Judges one server's disputes by what its peers have reported. */
+export class Jury {
+  readonly #peers: readonly NodeId[];
+  readonly #meetings: Meetings;
+
+  constructor(peers: readonly NodeId[], meetings: Meetings) {
+    this.#peers = peers;
+    this.#meetings = meetings;
+  }
+
+  /** True if a majority shows that this peer comes from another clone. */
+  isStranger(peer: NodeId): boolean {
+    const relations = [
+      this.#meetings.get(peer)?.relation,
+      ...this.#allies().map((ally) => this.#relation(ally, peer)),
+    ];
+    const against = relations.filter((relation) => relation !== undefined && relation !== 'fits');
+    return against.includes('forked') && this.#isMajority(against.length);
+  }
+
+  /** Returns the dispute with all peers but the strangers, if there is one. */
+  dispute(strangers: readonly NodeId[]): Dispute | undefined {
+    const others = this.#peers.filter((peer) => !strangers.includes(peer));
+    const behind = others.filter((peer) => this.#meetings.get(peer)?.relation === 'behind');
+    const forked = others.filter((peer) => this.#meetings.get(peer)?.relation === 'forked');
+    const opponents = [...behind, ...forked];
+    if (opponents.length === 0) return undefined;
+    const jurors = [...this.#allies(), ...opponents.filter((peer) => this.#hasSay(peer))];
+    const isAwaited = (peer: NodeId): boolean =>
+      this.#meetings.get(peer)?.boot === undefined ||
+      jurors.some((juror) => juror !== peer && this.#relation(juror, peer) === undefined);
+    return { behind, forked, awaited: this.#peers.filter(isAwaited) };
+  }
+
+  /** Returns the peer whose majority proves that this server is an old copy, if any. */
+  witnessIn({ behind, forked }: Dispute): NodeId | undefined {
+    if (forked.length > 0) return undefined;
+    return behind.find((witness) => {
+      const backers = this.#peers.filter(
+        (peer) => this.#hasSay(peer) && this.#relation(witness, peer) === 'fits',
+      );
+      return this.#isMajority(backers.length + 1);
+    });
+  }
+
+  #allies(): NodeId[] {
+    return this.#peers.filter((peer) => this.#hasSay(peer) && this.#meetings.get(peer)?.relation === 'fits');
+  }
+
+  #hasSay(peer: NodeId): boolean {
+    return this.#meetings.get(peer)?.views !== undefined;
+  }
+
+  /** Returns how one peer relates to another, if it has met the same boot of it as this server has. */
+  #relation(from: NodeId, to: NodeId): Relation | undefined {
+    const view = this.#meetings.get(from)?.views?.[to];
+    const boot = this.#meetings.get(to)?.boot;
+    return boot !== undefined && view?.boot === boot ? view.relation : undefined;
+  }
+
+  #isMajority(servers: number): boolean {
+    return 2 * servers > this.#peers.length + 1;
+  }
+}
+
+/** Tells the user why a server has paused, and what settles it. */
+export function explainDispute(id: NodeId, { behind, forked }: Dispute): string {
+  if (forked.length > 0)
+    return (
+      `${id} comes from another clone of the cluster than ${forked.join(', ')}, and no majority sides with it. ` +
+      'Give a majority their folders from one clone, move the other folders away, and restart the servers.'
+    );
+  return (
+    `${id} is an old copy: it lacks writes known to ${behind.join(', ')}. To keep them, put the newest folders ` +
+    `back. To give them up, move away the folder of ${behind.join(', ')}, and remove disk/behind from the other ` +
+    'folders. Then restart the servers.'
+  );
+}
