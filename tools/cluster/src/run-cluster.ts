@@ -10,8 +10,8 @@ import {
 } from '@lockstep/test-harness/runner';
 import { endFounding, mayFound } from './backup/founding.ts';
 import { DataFolder } from './data-folder.ts';
-import { explainDispute, type Dispute } from './disks/disputes.ts';
 import { LostDisks } from './disks/lost.ts';
+import { PausedServers } from './disks/paused.ts';
 import { isReference } from './disks/written-by.ts';
 import { Embedded } from './embedded.ts';
 import type { FaultControls } from './faults/orders.ts';
@@ -275,8 +275,7 @@ class ClusterRun {
   readonly #statuses = new Map<NodeId, Extract<News, { readonly kind: 'status' }>>();
   /** The latest counts from each process that accepts clients. */
   readonly #answered = new Map<NodeId, Extract<News, { readonly kind: 'answered' }>>();
-  /** The servers that have paused their logs. */
-  readonly #disputes = new Map<NodeId, Dispute>();
+  readonly #paused = new PausedServers();
   readonly #lostDisks: LostDisks;
   readonly #topology: Topology;
   readonly #leaders = new Map<string, Leader>();
@@ -378,7 +377,7 @@ class ClusterRun {
   #noteEnd(id: NodeId, ending: Ending): boolean {
     if (!this.#shouldRun(id)) return false;
     this.#failedStarts.set(id, (this.#failedStarts.get(id) ?? 0) + 1);
-    this.#disputes.delete(id);
+    this.#paused.note(id);
     this.#refuseIfDeadlocked();
     const settings = this.#settings.find((each) => each.id === id);
     if (settings === undefined || (this.#keepsCrashing(id) && !this.#canSpare(settings))) {
@@ -417,13 +416,10 @@ class ClusterRun {
   /** Stops the cluster if disputes that no server can settle leave a group without a majority. */
   #refuseIfDeadlocked(): void {
     for (const { servers } of this.#groups) {
-      const stuck = [...this.#disputes].filter(
-        ([id, { awaited }]) => servers.includes(id) && awaited.every((peer) => this.#keepsCrashing(peer)),
-      );
-      const [first] = stuck;
-      const ids = stuck.map(([id]) => id);
-      if (first !== undefined && !this.#hasMajority(servers, ids))
-        this.#outcome.reject(new ClusterRefused(explainDispute(...first)));
+      const stuck = this.#paused.stuckAmong(servers, (peer) => this.#keepsCrashing(peer));
+      const [reason] = stuck.values();
+      if (reason !== undefined && !this.#hasMajority(servers, [...stuck.keys()]))
+        this.#outcome.reject(new ClusterRefused(reason));
     }
   }
 
@@ -444,8 +440,7 @@ class ClusterRun {
     switch (news.kind) {
       case 'recovery':
         if (news.step === 'lost') events?.diskLost?.(id);
-        if (news.step === 'paused') this.#disputes.set(id, news);
-        if (news.step === 'forked' || news.step === 'resumed') this.#disputes.delete(id);
+        this.#paused.note(id, news);
         events?.recovery?.(id, news);
         return this.#refuseIfDeadlocked();
       case 'status':

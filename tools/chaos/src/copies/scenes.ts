@@ -126,7 +126,8 @@ export class Scenes implements AsyncDisposable {
     // Dynamo may merge the two histories. A replicated log must not.
     if (!this.#store.isLeaderless) this.#contents.exclude(cloned);
     this.#options.note(`give ${id} its folder from a clone`, 'clone');
-    await this.#tryFolder(id, join(this.#copy, id));
+    // The other servers have gone on together, so they can tell that the folder is foreign.
+    await this.#tryFolder(id, join(this.#copy, id), { mayRefuse: false });
   }
 
   /** One server gets a clone of another one's folder. */
@@ -134,11 +135,15 @@ export class Scenes implements AsyncDisposable {
     const id = this.#anyOf(this.#store.servers);
     const other = this.#anyOf(this.#store.servers.filter((each) => each !== id));
     this.#options.note(`give ${id} a clone of the folder of ${other}`, 'clone');
-    await this.#tryFolder(id, join(this.#data, other));
+    await this.#tryFolder(id, join(this.#data, other), { mayRefuse: true });
   }
 
-  /** Runs a copy of the store with one foreign folder. It must keep its acknowledged writes, or stop with a reason. */
-  async #tryFolder(id: NodeId, foreign: string): Promise<void> {
+  /** Runs a copy of the store with one foreign folder. It must keep its acknowledged writes. */
+  async #tryFolder(
+    id: NodeId,
+    foreign: string,
+    { mayRefuse }: { readonly mayRefuse: boolean },
+  ): Promise<void> {
     const data = join(this.#options.folder, 'mixed');
     await this.#whileStopped(async () => {
       copyFolder(this.#data, data);
@@ -150,7 +155,7 @@ export class Scenes implements AsyncDisposable {
         await contents.check(mixed);
         await contents.write(mixed, id);
       } catch (error) {
-        if (!(error instanceof Refusal)) throw error;
+        if (!mayRefuse || !(error instanceof Refusal)) throw error;
         this.#options.refused(error.message);
       }
     });
