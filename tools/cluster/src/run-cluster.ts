@@ -11,6 +11,7 @@ import {
 import { endFounding, mayFound } from './backup/founding.ts';
 import { DataFolder } from './data-folder.ts';
 import { LostDisks } from './disks/lost.ts';
+import { PausedServers } from './disks/paused.ts';
 import { isReference } from './disks/written-by.ts';
 import { Embedded } from './embedded.ts';
 import type { FaultControls } from './faults/orders.ts';
@@ -274,6 +275,7 @@ class ClusterRun {
   readonly #statuses = new Map<NodeId, Extract<News, { readonly kind: 'status' }>>();
   /** The latest counts from each process that accepts clients. */
   readonly #answered = new Map<NodeId, Extract<News, { readonly kind: 'answered' }>>();
+  readonly #paused = new PausedServers();
   readonly #lostDisks: LostDisks;
   readonly #topology: Topology;
   readonly #leaders = new Map<string, Leader>();
@@ -375,6 +377,8 @@ class ClusterRun {
   #noteEnd(id: NodeId, ending: Ending): boolean {
     if (!this.#shouldRun(id)) return false;
     this.#failedStarts.set(id, (this.#failedStarts.get(id) ?? 0) + 1);
+    this.#paused.note(id);
+    this.#refuseIfDeadlocked();
     const settings = this.#settings.find((each) => each.id === id);
     if (settings === undefined || (this.#keepsCrashing(id) && !this.#canSpare(settings))) {
       this.#outcome.resolve({ end: 'failed', id, ending });
@@ -401,9 +405,22 @@ class ClusterRun {
     if (system === 'dynamo') return isAnyLeft;
     // We can't see the other machines. If the server has never started here, its code is the likely cause.
     if (machines !== undefined) return isAnyLeft && this.#lostDisks.hasStarted(settings.id);
-    const { servers } = settings.place.group;
-    const left = servers.filter((id) => !this.#keepsCrashing(id) && !this.#lostDisks.isLost(id));
-    return 2 * left.length > servers.length;
+    return this.#hasMajority(settings.place.group.servers);
+  }
+
+  #hasMajority(servers: readonly NodeId[], stuck: readonly NodeId[] = []): boolean {
+    const isOut = (id: NodeId): boolean => this.#keepsCrashing(id) || this.#lostDisks.isLost(id);
+    return 2 * servers.filter((id) => !isOut(id) && !stuck.includes(id)).length > servers.length;
+  }
+
+  /** Stops the cluster if disputes that no server can settle leave a group without a majority. */
+  #refuseIfDeadlocked(): void {
+    for (const { servers } of this.#groups) {
+      const stuck = this.#paused.stuckAmong(servers, (peer) => this.#keepsCrashing(peer));
+      const [reason] = stuck.values();
+      if (reason !== undefined && !this.#hasMajority(servers, [...stuck.keys()]))
+        this.#outcome.reject(new ClusterRefused(reason));
+    }
   }
 
   /** Runs `action`, and stops the cluster with the error if it throws. */
@@ -418,11 +435,14 @@ class ClusterRun {
 
   #note(id: NodeId, news: News): void {
     const { events } = this.#options;
-    if (news.kind !== 'recovery' || news.step !== 'damaged') this.#failedStarts.delete(id);
+    // A server that reports one of these steps hasn't started yet.
+    if (news.kind !== 'recovery' || !['damaged', 'paused'].includes(news.step)) this.#failedStarts.delete(id);
     switch (news.kind) {
       case 'recovery':
         if (news.step === 'lost') events?.diskLost?.(id);
-        return events?.recovery?.(id, news);
+        this.#paused.note(id, news);
+        events?.recovery?.(id, news);
+        return this.#refuseIfDeadlocked();
       case 'status':
         this.#statuses.set(id, news);
         events?.up?.(id);
