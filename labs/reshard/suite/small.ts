@@ -1,4 +1,5 @@
 /* Tests of one idea each, so that a handout's step can end with one. MIT's lab has no counterparts. */
+import { compose, labrpc, repetition } from '@lockstep/test-harness/faults';
 import { toggled } from '../src/config.ts';
 import { Controller, MOST_CALLS } from '../src/controller.ts';
 import { upTo } from '../src/names.ts';
@@ -10,6 +11,8 @@ import { reboot, withStore, type ShardTest, type Stage } from './shared/test.ts'
 const CONTROLLERS = ['admin', 'c1', 'ctl1', 'ctl2'];
 /** Enough writes for a log that is never trimmed to exceed its limit. */
 const ROUNDS_OF_WRITES = 10;
+/** The delay of a duplicate. It leaves time for a second change, and some writes. */
+const LATE_MS = 3000;
 
 /** Picks a shard, and returns it with its key. */
 function drawShard({ world, load }: Stage): { shard: number; key: string } {
@@ -136,6 +139,31 @@ export const writesDuringMove: ShardTest = {
     for (const pending of [change, ...writes]) await cluster.end<unknown>(pending);
     await admin.expect('changeTo', next);
     await load.reader(key);
+  }),
+};
+
+export const lateRequests: ShardTest = {
+  id: 'late-requests',
+  title: 'Late copies of a move',
+  about:
+    'Two shards move, and one of them moves back. Then every message of the first change arrives again. The ' +
+    'copies must not freeze, install or delete anything.',
+  gids: [1, 2],
+  run: withStore(async ({ cluster, world, admin, load }) => {
+    const shards = world.draw.sample([...load.keys.keys()], 2);
+    const keys = shards.map((shard) => load.keys[shard] ?? '');
+    const [returning = ''] = keys;
+    await cluster.leaderOf(2);
+    world.network.use(compose(labrpc(), repetition(LATE_MS)));
+    const moved = await admin.changeTo(toggled(await admin.query(), 2, shards));
+    world.network.use(labrpc());
+    const reader = await load.reader(returning);
+    await admin.changeTo(toggled(moved, 2, shards.slice(0, 1)));
+    await load.update(keys);
+    await world.sleep(LATE_MS);
+    await load.update(keys);
+    // This clerk may still ask group 2, where a late install would have brought the shard back.
+    await load.get(reader, returning);
   }),
 };
 

@@ -4,6 +4,7 @@ import mapreduce from './mapreduce.json';
 import paxos from './paxos.json';
 import primaryBackup from './primary-backup.json';
 import raft from './raft.json';
+import reshard from './reshard.json';
 import shardkv from './shardkv.json';
 import zab from './zab.json';
 
@@ -15,6 +16,7 @@ export const MISTAKES: Readonly<Record<string, string>> = {
   ...paxos,
   ...primaryBackup,
   ...raft,
+  ...reshard,
   ...shardkv,
   ...zab,
 };
