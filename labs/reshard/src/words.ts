@@ -37,7 +37,7 @@ const ENGLISH = {
   'speed/Get': "A Get on a shard that wasn't moving took {ms} ms on average, and the limit is {limit} ms.",
   'configurations/none': '{operation} returned nothing, although the first configuration had been stored',
   'configurations/number':
-    '{operation} returned {found} instead of configuration {number}, which an earlier query had returned.',
+    '{operation} went back to an older configuration. It returned {found}, after configuration {number}.',
   'configurations/two contents': [
     '{operation} returned {found}, but an earlier {query} returned {earlier}. A number must always stand ',
     'for the same configuration.',

@@ -3,7 +3,7 @@ import { toggled } from '../src/config.ts';
 import { Controller, MOST_CALLS } from '../src/controller.ts';
 import { upTo } from '../src/names.ts';
 import { Workload } from '../src/workload.ts';
-import { askDeposedLeader, MOMENT_MS } from './shared/faults.ts';
+import { askDeposedLeader, MOMENT_MS, stayingKey, writeBehindMove } from './shared/faults.ts';
 import { checkLogs } from './shared/limits.ts';
 import { reboot, withStore, type ShardTest, type Stage } from './shared/test.ts';
 
@@ -118,11 +118,13 @@ export const writesDuringMove: ShardTest = {
   title: 'Writes during a move',
   about:
     'The controller is paused before each of its calls, while a clerk writes to the moving shard. The write may ' +
-    'wait, but it must not be lost.',
+    "wait, but it must not be lost. A shard that doesn't move must be served throughout.",
   gids: [1, 2],
   run: withStore(async (stage) => {
-    const { cluster, admin, load } = stage;
+    const { cluster, world, admin, load } = stage;
     const { shard, key } = drawShard(stage);
+    const scene = { ...stage, shard, key, gids: [1, 2] };
+    const staying = await stayingKey(scene, 1);
     const next = toggled(await admin.query(), 2, [shard]);
     const change = await admin.stopAfter(0, next);
     const writes = [];
@@ -130,11 +132,14 @@ export const writesDuringMove: ShardTest = {
       const write = await load.beginWrite(cluster.caller('c1'), 'put', key);
       writes.push(write);
       await cluster.allowTime(MOMENT_MS, () => 'result' in write);
+      await load.update([staying]);
       await admin.allow(1);
     }
     await admin.allow(Infinity);
     for (const pending of [change, ...writes]) await cluster.end<unknown>(pending);
     await admin.expect('changeTo', next);
+    await writeBehindMove(scene, 2, () => admin.changeTo(toggled(next, 2, [shard])));
+    await world.sleep(MOMENT_MS);
     await load.reader(key);
   }),
 };
@@ -208,6 +213,29 @@ export const numberTaken: ShardTest = {
     const config = await winner.changeTo(toggled(before, 2, [won]));
     await cluster.end(await loser.propose(toggled(before, 3, [lost])));
     await loser.expect('changeTo', config);
+    await load.update();
+  }),
+};
+
+export const departedGroup: ShardTest = {
+  id: 'departed-group',
+  title: 'The group has already left',
+  about:
+    'A controller is delayed while a group leaves. A successor completes the change, and the group is shut down for ' +
+    'good. The first controller must still return.',
+  gids: [1, 2],
+  clients: CONTROLLERS,
+  run: withStore(async ({ cluster, admin, load }) => {
+    await admin.join(2);
+    const old = await Controller.on(cluster, 'ctl1');
+    const next = await old.toggled(2);
+    await old.allow(0);
+    const change = await old.propose(next);
+    await old.stopAtMove(change, 0);
+    await (await Controller.on(cluster, 'ctl2')).expect('recover', next);
+    await cluster.destroy(2);
+    await old.allow(Infinity);
+    await cluster.end(change);
     await load.update();
   }),
 };

@@ -10,8 +10,9 @@ export const RESHARD_CONTRACT = 'reshard/1';
 /**
  * The default export of `reshard.ts`. It provides a sharded store whose controller moves the shards: the groups'
  * servers, the store's client (the clerk), and the controller. All three share one scope, and the calls between them
- * are up to you. Any message may be lost, duplicated, or delayed for any length of time. Once the faults have ended,
- * and each group has a majority, every call of a clerk or a controller must return within 20 seconds.
+ * are up to you. Any message may be lost, or delayed for any length of time, but the network never duplicates one. Once
+ * the faults have ended, and each group has a majority, every call of a clerk or a controller must return within 20
+ * seconds.
  */
 export interface ReshardImplementation {
   readonly server: ReshardServerFactory;
@@ -101,7 +102,7 @@ export type ReshardControllerFactory = (host: Host, deps: ReshardDeps) => Reshar
  *
  * A change is *complete* once every shard is at its new owner, and `query` returns the new configuration. From then on,
  * a group that has left may be shut down for good. It may also join again later, and its disks may then be empty,
- * unless it was in configuration 1.
+ * unless it was in configuration 1. If they are, no request for an earlier change reaches it afterwards.
  *
  * Any number of controllers may run at once. A controller's first call is `initialize`, `recover` or `query`. It gets
  * a `changeTo` only after `initialize` or `recover` has resolved, and only one at a time. Once another controller has

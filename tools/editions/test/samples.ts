@@ -8,7 +8,7 @@ import { run } from './installed.ts';
 export const COMMON = ['api', 'host', 'linearizability'];
 export const LIBRARIES = [
   ...COMMON,
-  ...'dynamo kv mapreduce paxos primary-backup raft rsm shardkv zab'.split(' '),
+  ...'dynamo kv mapreduce paxos primary-backup raft reshard rsm shardkv zab'.split(' '),
 ];
 
 /** Returns the code samples of a document. */
