@@ -4,8 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { diffPath, storedSteps } from '../../cli/src/labs/stored.ts';
-
-const LABS = ['mapreduce', 'primary-backup', 'raft', 'kv', 'shardkv', 'dynamo', 'paxos', 'reshard', 'zab'];
+import { OUR_LABS } from '../../grader/src/run/stored/our-labs.ts';
 
 /** Each step with the non-blank lines that its diff adds, and the number that its text states. */
 function sizesOf(lab: string) {
@@ -20,6 +19,6 @@ function sizesOf(lab: string) {
   }));
 }
 
-test.each(LABS)('each step of %s says how many lines it takes, within a fifth', (lab) => {
+test.each(OUR_LABS)('each step of %s says how many lines it takes, within a fifth', (lab) => {
   expect(sizesOf(lab).filter(({ added, stated }) => Math.abs(stated - added) > added / 5)).toEqual([]);
 });

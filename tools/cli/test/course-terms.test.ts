@@ -18,6 +18,7 @@ import { makeProgram } from '../src/program.ts';
 import { findLab } from '../src/labs/choose.ts';
 import { ShownRuns } from '../src/commands/site/shown-runs.ts';
 import { makeFolder, quietIo, ROOT } from './run-cli.ts';
+import { OUR_LABS } from '../../grader/src/run/stored/our-labs.ts';
 
 const labs = await discoverLabs();
 const raft = findLab(labs, 'raft');
@@ -59,18 +60,6 @@ test.each([
 });
 
 // A teacher's own lab needs neither a translation nor these links.
-const OUR_LABS = [
-  'dynamo',
-  'kv',
-  'mapreduce',
-  'paxos',
-  'primary-backup',
-  'raft',
-  'reshard',
-  'shardkv',
-  'zab',
-];
-
 describe.each(OUR_LABS.map((id) => findLab(labs, id)))('the handout of $id', (lab) => {
   test.each([
     ['README.md', '| our code |'],

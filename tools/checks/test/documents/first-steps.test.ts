@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { translate } from '../../../cli/src/language/translate.ts';
 import { withComments } from '../../../cli/src/labs/comments.ts';
 import { commandsIn, lockstep, makeFolder, ROOT } from '../../../cli/test/run-cli.ts';
+import { OUR_LABS } from '../../../grader/src/run/stored/our-labs.ts';
 
 /** The first section of a lab's handout. */
 function firstSteps(lab: string, page = 'README.md'): string {
@@ -114,7 +115,7 @@ test('the first steps of the Raft handout make the first two tests pass', async 
   expect(second.out).not.toMatch(/Work on step|You have finished this lab/);
 });
 
-const OTHERS = ['mapreduce', 'primary-backup', 'kv', 'shardkv', 'paxos', 'zab', 'dynamo', 'reshard'];
+const OTHERS = OUR_LABS.filter((id) => id !== 'raft');
 
 test.for(OTHERS)('the first steps of the %s handout make the first test pass', async (lab) => {
   const cwd = makeFolder();

@@ -70,6 +70,7 @@ const IN_LAB: Readonly<Record<string, Variables>> = {
     'string[]': 'servers',
     any: 'command sendShard',
   },
+  reshard: { 'Api.ReshardPlace': 'place', 'Api.ShardDeps': 'deps', 'Api.ShardOptions': 'options' },
   dynamo: {
     'Api.DynamoOptions': 'options',
     'Required<Api.Dynamo>': 'store',

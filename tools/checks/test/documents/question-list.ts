@@ -26,12 +26,14 @@ export const GUIDES = [
 
 type Guide = (typeof GUIDES)[number];
 
-/** Returns the page with an up-to-date list. The labs have the order and the names of the course page's table. */
+/** Returns the page with an up-to-date list. The labs have the order and the names that the course page gives them. */
 export function withQuestionList(page: string, guide: Guide): string {
   const course = readFileSync(join(ROOT, guide.folder, 'course.md'), 'utf8');
-  const labs = [...course.matchAll(/^\| \d+\. \[(.+?)\]\([./]+labs\/([\w-]+)\//gm)];
+  // The optional labs follow the table.
+  const [listing = ''] = /^\| 1\. \[[^]*?^## /m.exec(course) ?? [];
+  const labs = [...listing.matchAll(/\[([^\]]+)\]\([./]+labs\/([\w-]+)\//g)];
   const [introduction = ''] = page.split(MARKER);
-  const sections = labs.map(([, title = '', lab = '']) => sectionOf(lab, title, guide));
+  const sections = labs.flatMap(([, title = '', lab = '']) => sectionOf(lab, title, guide));
   return [`${introduction}${MARKER}\n`, ...sections].join('\n');
 }
 
@@ -39,7 +41,7 @@ function sectionOf(
   lab: string,
   labTitle: string,
   { folder, handout, option, period, atStop }: Guide,
-): string {
+): string[] {
   const path = `labs/${lab}/${handout}`;
   const stop = readStops(join(ROOT, folder, 'short-course.md')).find((one) => one.lab === lab);
   const entries = stepsOf(readFileSync(join(ROOT, path), 'utf8'), []).flatMap(({ id, title, text }) => {
@@ -49,5 +51,5 @@ function sectionOf(
     const command = `npx lockstep new ${lab} work/${questionFolder(lab, id)} --step ${id}${option}`;
     return `- **${id}. ${title}${period}** ${question}${id === stop?.step ? atStop : ''}\n\n  \`${command}\`\n`;
   });
-  return [`## [${labTitle}](${posix.relative(folder, path)})\n`, ...entries].join('\n');
+  return entries.length === 0 ? [] : [`## [${labTitle}](${posix.relative(folder, path)})\n`, ...entries];
 }

@@ -5,25 +5,15 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { GUIDES, withQuestionList } from './question-list.ts';
+import { OUR_LABS } from '../../../grader/src/run/stored/our-labs.ts';
 
 const LABS = join(import.meta.dirname, '../../../../labs');
-// A teacher's own lab may ask questions in any way.
-const OUR_LABS = [
-  'dynamo',
-  'kv',
-  'mapreduce',
-  'paxos',
-  'primary-backup',
-  'raft',
-  'reshard',
-  'shardkv',
-  'zab',
-];
 
 function stepsIn(lab: string, name: string): Step[] {
   return stepsOf(readFileSync(join(LABS, lab, name), 'utf8'), []);
 }
 
+// A teacher's own lab may ask questions in any way.
 const questions = OUR_LABS.flatMap((lab) =>
   stepsIn(lab, 'README.md')
     .filter(({ text }) => questionIn(text) !== undefined)

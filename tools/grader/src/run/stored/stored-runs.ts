@@ -7,6 +7,7 @@ import { digest } from '../../formats/digest.ts';
 import { runsUpTo190 } from '../../migrations/stored-runs.ts';
 import { Shelf } from './shelf.ts';
 import { StoredBuilds } from './stored-builds.ts';
+import { OUR_LABS } from './our-labs.ts';
 
 /*
  * A run is a pure function of the implementation, Lockstep's programs, the test and the seed, so it can be cached.
@@ -32,19 +33,6 @@ export interface StoredRunsOptions {
 
 /** The maximum number of implementations whose runs stay in memory between jobs. */
 const MOST_OPEN = 4;
-
-/** An upgrade changes the sources of these labs, and of no others. */
-const OUR_LABS = [
-  'dynamo',
-  'kv',
-  'mapreduce',
-  'paxos',
-  'primary-backup',
-  'raft',
-  'reshard',
-  'shardkv',
-  'zab',
-];
 
 /** Wraps an engine so that it reuses the runs stored in a folder, and stores new runs there. */
 export function withStoredRuns(engine: Engine, folder: string, options: StoredRunsOptions = {}): Engine {
