@@ -1,5 +1,5 @@
 /* Tests of one idea each, so that a handout's step can end with one. MIT's lab has no counterparts. */
-import { compose, labrpc, repetition } from '@lockstep/test-harness/faults';
+import { compose, labrpc, slowDirection } from '@lockstep/test-harness/faults';
 import { toggled } from '../src/config.ts';
 import { Controller, MOST_CALLS } from '../src/controller.ts';
 import { upTo } from '../src/names.ts';
@@ -11,8 +11,8 @@ import { reboot, withStore, type ShardTest, type Stage } from './shared/test.ts'
 const CONTROLLERS = ['admin', 'c1', 'ctl1', 'ctl2'];
 /** Enough writes for a log that is never trimmed to exceed its limit. */
 const ROUNDS_OF_WRITES = 10;
-/** The delay of a duplicate. It leaves time for a second change, and some writes. */
-const LATE_MS = 3000;
+/** The delay of a late request. It leaves time for the retries, a second change, and some writes. */
+const LATE_MS = 10_000;
 
 /** Picks a shard, and returns it with its key. */
 function drawShard({ world, load }: Stage): { shard: number; key: string } {
@@ -149,19 +149,28 @@ export const writesDuringMove: ShardTest = {
 
 export const lateRequests: ShardTest = {
   id: 'late-requests',
-  title: 'Late copies of a move',
+  title: 'Requests that arrive after their move',
   about:
-    'Two shards move, and one of them moves back. Then every message of the first change arrives again. The ' +
-    'copies must not freeze, install or delete anything.',
+    'Two shards move, but each request to a group is delayed, so the controller retries it. One shard moves ' +
+    'back. Then the delayed requests arrive, and must not freeze, install or delete anything.',
   gids: [1, 2],
   run: withStore(async ({ cluster, world, admin, load }) => {
     const shards = world.draw.sample([...load.keys.keys()], 2);
     const keys = shards.map((shard) => load.keys[shard] ?? '');
     const [returning = ''] = keys;
-    await cluster.leaderOf(2);
-    world.network.use(compose(labrpc(), repetition(LATE_MS)));
-    const moved = await admin.changeTo(toggled(await admin.query(), 2, shards));
-    world.network.use(labrpc());
+    const leaders = [await cluster.leaderOf(1), await cluster.leaderOf(2)];
+    const slowLinks = leaders.map((leader) => slowDirection(admin.caller.node, leader, LATE_MS));
+    const moved = toggled(await admin.query(), 2, shards);
+    const change = await admin.stopAfter(0, moved);
+    for (let calls = 0; calls < MOST_CALLS && (await admin.delayed(change)) !== undefined; calls++) {
+      world.network.use(compose(labrpc(), ...slowLinks));
+      await admin.allow(1);
+      await world.sleep(MOMENT_MS);
+      world.network.use(labrpc());
+    }
+    await admin.allow(Infinity);
+    await cluster.end(change);
+    await admin.expect('changeTo', moved);
     const reader = await load.reader(returning);
     await admin.changeTo(toggled(moved, 2, shards.slice(0, 1)));
     await load.update(keys);
