@@ -44,13 +44,14 @@ async function imported(flags = ''): Promise<string[]> {
 
 /** Only the students without work may be held, and the one line that `grade` offers must give them 0. */
 async function expectOneLineToSettle(present: number, absent: number): Promise<void> {
-  const expected = (withoutWork: number | string): unknown[] =>
-    [...Array<number>(present).fill(10), ...Array<unknown>(absent).fill(withoutWork)].toSorted();
+  const sorted = (values: unknown[]): string[] => values.map(String).toSorted();
+  const expected = (withoutWork: number | string): string[] =>
+    sorted([...Array<number>(present).fill(10), ...Array<unknown>(absent).fill(withoutWork)]);
   const { out } = await teacher.succeeds(GRADE);
-  expect(Object.values(teacher.grades()).toSorted()).toEqual(expected('missing'));
+  expect(sorted(Object.values(teacher.grades()))).toEqual(expected('missing'));
   const [line] = /missing: \[.*\]/.exec(out) ?? [];
   await teacher.does(own(`accept: { ${line} }`));
-  expect(Object.values(await grades()).toSorted()).toEqual(expected(0));
+  expect(sorted(Object.values(await grades()))).toEqual(expected(0));
 }
 
 describe("Canvas's gradebook", () => {
@@ -74,7 +75,7 @@ Bo Berg,bob,S,3,,,60,12
   });
 
   // The first export may have been imported and edited since, and an old gradebook can't show that.
-  test('is asked for anew by a second export after 15 minutes, and then names the flags for the same file', async () => {
+  test('is asked for anew by a second export after 15 minutes, which then names the flags', async () => {
     await grades();
     const first = await imported();
     vi.useFakeTimers({ toFake: ['Date'] }).advanceTimersByTime(16 * 60_000);

@@ -21,7 +21,6 @@ export function submittedFiles(files: ReadonlyMap<string, string>): [path: strin
 }
 
 /** Matches the bytes of an archive of {@link archiveOf}, by the fixed time in its first header. */
-// oxlint-disable-next-line no-control-regex -- a zip is binary
 export const ARCHIVE_START = /^PK\x03\x04[^]{6}\0\0\x21\x50/;
 
 /** The zip archive to submit. `others` has the files that aren't sources. */

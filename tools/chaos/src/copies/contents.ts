@@ -95,7 +95,7 @@ export class Contents {
     for (const [n, key] of keys.entries()) {
       const reply = replies[n];
       if (reply instanceof Error) return `reads fail: ${reply.message}`;
-      const found = Array.isArray(reply) ? reply.toSorted() : reply;
+      const found = Array.isArray(reply) ? reply.map(String).toSorted() : reply;
       const wanted = this.#values.get(key) ?? (Array.isArray(reply) ? [] : null);
       if (isDeepStrictEqual(found, wanted)) continue;
       const problem = `${key} is ${JSON.stringify(found)} in ${store.data}, but should be ${JSON.stringify(wanted)}`;
@@ -127,11 +127,13 @@ export class Contents {
   }
 
   #changeSet(key: string): Write {
-    const [first, ...rest] = this.#values.get(key) ?? [];
+    const value = this.#values.get(key);
+    const members = typeof value === 'string' ? [] : (value ?? []);
+    const [first, ...rest] = members;
     if (first !== undefined && this.#random.integer(0, 2) === 0)
       return { command: ['srem', key, first], value: rest };
     const member = this.#word();
-    return { command: ['sadd', key, member], value: [...(this.#values.get(key) ?? []), member].toSorted() };
+    return { command: ['sadd', key, member], value: [...members, member].toSorted() };
   }
 
   #word(): string {
