@@ -10,9 +10,11 @@ const FINDS_LABS = 'test-harness/runner/src/run/labs.ts';
 const COMMAND = 'tools/cli/bin/lockstep.mjs';
 const PROGRAM = 'tools/cli/src/program.ts';
 
-/** The labs that a package's tests run, for packages that aren't labs themselves. */
+/** The labs behind a package's tests, if that isn't just the package itself. */
 const LABS_OF: Readonly<Record<string, readonly string[]>> = {
   'labs/consensus': ['labs/paxos', 'labs/raft'],
+  // It imports the other lab's picture, and Nx counts a lab's reference as a part of that lab.
+  'labs/reshard': ['labs/reshard', 'labs/shardkv'],
 };
 
 /** The sources of this repository and their imports, including type imports. */

@@ -89,6 +89,7 @@ const ADDED_BY_READER: Readonly<Record<string, string>> = {
   'kv step 2.3': "id: string = '';",
   'kv step 5': APPLY,
   'shardkv step 1.2': APPLY,
+  'reshard step 1': "import type { Command } from './rpc.ts';",
   'paxos step 8': WRITTEN,
   'zab step 8a': WRITTEN,
 };
