@@ -1,5 +1,5 @@
 /** Explains a failed run from its record. See "Explanations" in docs/architecture.md. */
-export type { Evidence, Explainer, FailedRun, Finding } from '../suite/explainer.ts';
+export type { Evidence, Explainer, FailedRun, Finding, Suspicion } from '../suite/explainer.ts';
 export type { EndedRun, Unbegun, UnbegunFinder } from '../suite/unbegun.ts';
 export type { Amount, Lead, LostValue, Stall } from '../suite/verdict.ts';
 export { labelOf } from '../suite/verdict.ts';

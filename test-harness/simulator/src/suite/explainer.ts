@@ -15,6 +15,8 @@ export interface FailedRun<Seen = Observation> extends RunRecord<Seen> {
   /** When the run failed, in virtual ms. */
   readonly endMs: number;
   readonly servers: readonly NodeId[];
+  /** `servers`, and the extra nodes with the role `server`, such as a sharded store's groups. */
+  readonly allServers?: readonly NodeId[];
   /** The nodes that were still starting when the run ended. */
   readonly booting?: readonly NodeId[];
   /** See `TraceHints.replicationScopes`. */
@@ -74,6 +76,14 @@ export interface Finding {
   readonly isAlwaysShown?: boolean;
   /** Other events that the timeline should show. Facts will do. */
   readonly events?: readonly Occurrence[];
+}
+
+/** A possible cause of a failure. The report names it only if the test passes without it. */
+export interface Suspicion {
+  /** These come before the lab's other findings. */
+  readonly findings: readonly Finding[];
+  /** Settings that remove the cause. The run is repeated with each, and must pass every time. */
+  readonly controls: readonly Readonly<Record<string, unknown>>[];
 }
 
 /**

@@ -44,6 +44,8 @@ export interface RunOptions {
   readonly overrides?: Readonly<Record<string, number>>;
   /** Replaces the plan that the test would draw. */
   readonly plan?: unknown;
+  /** Adds to the test's settings. */
+  readonly settings?: Readonly<Record<string, unknown>>;
   /** Fails the run after this many events. The test's own limit still applies. */
   readonly maxEvents?: number;
   /** Fails the run in the same way as soon as `isFlood` holds. */

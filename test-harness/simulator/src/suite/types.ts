@@ -14,7 +14,7 @@ import type { RunOptions } from './run.ts';
 import type { Device } from './device.ts';
 import type { QuietPeriod } from './quiet.ts';
 import type { Counters } from './counters.ts';
-import type { Explainer } from './explainer.ts';
+import type { Explainer, FailedRun, Finding, Suspicion } from './explainer.ts';
 import type { AwaitedEvent, AwaitedMessage, HeldMessage, MessageAction, MetEvent } from './awaited.ts';
 import type { NetworkControl } from './network-control.ts';
 import type { Violation } from './verdict.ts';
@@ -51,6 +51,8 @@ export interface Lab<Driver = unknown, Script = unknown, Seen extends Observatio
   readonly traceHints?: TraceHints;
   /** What this lab adds to the explanation of a failure. */
   readonly explainers?: readonly Explainer<never>[];
+  /** Names a cause that only another run can confirm. It gets the findings of the lab's explainers. */
+  readonly suspect?: (run: FailedRun<never>, findings: readonly Finding[]) => Suspicion | undefined;
   readonly parts: readonly Part<Script>[];
   /** Defaults for every test, including tests in added suites. */
   readonly common?: CommonToTests<Script>;

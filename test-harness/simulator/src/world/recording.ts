@@ -101,6 +101,7 @@ export function failedRunOf(
     endMs: verdict.atMs,
     booting: world.nodes.filter(({ incarnation }) => incarnation?.isBooted === false).map(({ id }) => id),
     servers,
+    allServers: world.nodes.filter(({ role }) => role === 'server').map(({ id }) => id),
     settings: test.settings ?? {},
   };
 }

@@ -44,7 +44,8 @@ export function setUp(options: RunOptions, nowUs: () => number): Setup {
   const drawn = planning instanceof RecordingChooser ? planning.choices : [];
   const world = declared.world?.(plan);
   // Merge the settings, so that the lab's common settings also apply to randomly generated tests.
-  const test = { ...declared, ...world, settings: { ...declared.settings, ...world?.settings } };
+  const settings = { ...declared.settings, ...world?.settings, ...options.settings };
+  const test = { ...declared, ...world, settings };
   const { serverName = (index) => `n${index + 1}` } = options.lab;
   // Freeze the array, because all nodes may receive it.
   const servers = Object.freeze(Array.from({ length: test.servers }, (_, i) => serverName(i)));

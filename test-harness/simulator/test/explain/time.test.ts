@@ -241,6 +241,23 @@ describe('code with its own scheduler', () => {
     ]);
   });
 
+  it("leaves out an idle loop if the record names the lock's holder", async () => {
+    const { rows } = await reportOn({
+      act: async ({ clock }, { switched, locks }) => {
+        const since = locks?.now();
+        if (since === undefined) return;
+        const [holding, waiting] = [at('send', 2), at('lock', 3)];
+        const holder = { goroutine: 2, since, stack: holding.stack, isQueued: false, now: holding };
+        locks?.provide(() => [{ goroutine: 3, since, stack: waiting.stack, holders: [holder] }]);
+        switched?.([], [at('receive', 1), holding, waiting]);
+        await clock.sleep(60_000);
+      },
+    });
+    const texts = rows.map(({ text }) => text).join();
+    expect(texts).toContain('a.ts:3');
+    expect(texts).not.toContain('a.ts:1');
+  });
+
   it('leaves out idle loops if a handler is stuck', async () => {
     const rows = await rowsOf({
       act: (_, { switched }) => {

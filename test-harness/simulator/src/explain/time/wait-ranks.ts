@@ -7,6 +7,7 @@ import { firstOfEach } from '../../trace/groups.ts';
 import { isOnlyTimed, type Wait } from '../../trace/record.ts';
 import { outageOf } from '../calls.ts';
 import { awaitedNodes, isSuspended, lengthOf, type Share } from './describe.ts';
+import { jamsIn } from './lock-chains.ts';
 
 const MAX_ROWS = 4;
 
@@ -78,7 +79,9 @@ function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): 
   const isMidWork = on === 'send' || on === 'group';
   if (mayHoldLock(share, locks)) {
     // Idle loops and calls to unreachable nodes also stay open, so they are less likely to be the holder.
-    return isMidWork || first.ended !== undefined ? RANK.deadlock : RANK.possibleHolder;
+    if (isMidWork || first.ended !== undefined) return RANK.deadlock;
+    // If the record names the holder, there is nothing to guess.
+    if (!jamsIn(run).some(({ node }) => node === first.node)) return RANK.possibleHolder;
   }
 
   const nodes = awaitedNodes(run);
@@ -88,7 +91,7 @@ function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): 
   if (isOnlyTimed(first) || !isSuspended(first)) return isAwaited ? RANK.awaitedDelay : RANK.otherDelay;
   // A client has no work but the test's operations.
   const hasCaller = ({ node, isHandler }: Wait): boolean =>
-    isHandler === true || (nodes.includes(node) && !run.servers.includes(node));
+    isHandler === true || (nodes.includes(node) && !(run.allServers ?? run.servers).includes(node));
   return isMidWork || waits.some(hasCaller) ? RANK.suspect : undefined;
 }
 
