@@ -19,6 +19,13 @@ describe('a compile error', () => {
     [at('undefined: syscall.Flock'), 'WebAssembly (GOOS=wasip1), where syscall.Flock is missing'],
     [at('unknown field Setpgid in struct literal of type "syscall".SysProcAttr'), 'syscall.SysProcAttr'],
     [at('st.Mtim undefined (type *syscall.Stat_t has no field or method Mtim)'), 'stub_wasip1.go'],
+    [
+      at('cannot use ck\n\t\twant Get(string) (string, "lockstep/kvsrv1/rpc".Tversion)'),
+      "Lockstep's version",
+    ],
+    [at('too many arguments in call to tester.Annotate'), "Lockstep's version"],
+    [at('d.More undefined (type *labgob.LabDecoder has no field or method More)'), "Lockstep's version"],
+    [at('*Raft does not implement raftapi.Raft (missing method Kill)'), "Lockstep's version"],
     ['tester: m.CommandIndex undefined', "Lockstep's version"],
     [at('Persister redeclared\n\traft/lockstep_persister.go:9:6: other declaration'), "Lockstep's version"],
   ])('is in doubt if it says %s', (errors, reason) => {
@@ -29,6 +36,16 @@ describe('a compile error', () => {
     "is the student's if it says %s",
     (error) => expect(doubtAbout(at(error), FILES)).toBeUndefined(),
   );
+
+  it("is the student's if it names a package that the submission has", () => {
+    const files = new Map([...FILES, ['raftapi/raftapi.go', 'package raftapi\n']]);
+    expect(doubtAbout(at('*Raft does not implement raftapi.Raft'), files)).toBeUndefined();
+  });
+
+  it("is in doubt if a name of the tester's is missing, whatever the import is called", () => {
+    const files = new Map([...FILES, ['mr/worker.go', 'package mr\nimport rf "course/raft"\n']]);
+    expect(doubtAbout('mr/worker.go:3:1: undefined: rf.Timeout', files)).toContain('raft/raft_test.go');
+  });
 
   it("is in doubt if single files lack a name of the course's skeleton", () => {
     expect(doubtAbout(at('undefined: ErrNoKey'), new Map())).toContain("weren't handed in");

@@ -3,20 +3,19 @@ import { show } from '@lockstep/test-harness/load';
 import { posix } from 'node:path';
 import { isConditional } from './other-systems.ts';
 import { declaredNames, type Files } from './solution.ts';
-import { placeOf } from './workspace.ts';
+import { placeOf, SUPPLIED } from './workspace.ts';
 
 /** An error in the glue, or in a file that we add to one of the student's packages. */
 const IN_OURS = /^tester:|\blockstep_\w+\.go:\d/m;
-/** Our versions of these have only what solutions usually need. */
-const OF_OURS =
-  /undefined: (?:tester1?|kvtest1?|labrpc|labgob)\.|\b(?:Persister|ClientEnd|Clnt|IKVClerk) has no field/;
+/** A package that we replace, by its path or its name. Up to 2024, the Persister is in Raft's own package. */
+const OF_OURS = /["\s]lockstep\/|\b(?:tester1?|kvtest1?|labrpc|labgob|gob)\.\w+(?<!\.go)\b|\bPersister\b/;
 /** The same goes for the packages in guest/net. */
 const OF_NETWORK = /\b(?:net|http)"?\.[A-Z]|\brpc"?\.(?:Client|Serve|NewClient|Request|Response)/;
 /** A name of the operating system. Go sometimes quotes the package of a type. */
 const OF_THE_SYSTEM = /\b(?:syscall|unix)"?\.[A-Z]\w*/;
 /** The names in those files of the course that a student may leave unchanged, and so not upload. */
 const OF_SKELETON = new RegExp(
-  String.raw`undefined: (?:OK|Err\w*|(?:Get|PutAppend)(?:Args|Reply)|(?:rpc|raftapi)\.\w+|` +
+  String.raw`undefined: (?:OK|Err\w*|(?:Get|PutAppend)(?:Args|Reply)|` +
     'Clerk|nrand|randstring|clone|RaftElectionTimeout)$',
   'm',
 );
@@ -38,12 +37,19 @@ export function doubtAbout(errors: string, files: Files): string | undefined {
       'Move the functions that use it into a file that starts with "//go:build !wasip1". ' +
       'Then write versions without it in a file such as stub_wasip1.go.'
     );
-  if (IN_OURS.test(errors) || OF_OURS.test(errors) || OF_NETWORK.test(errors))
+  if (IN_OURS.test(errors) || OF_OURS.test(errors) || OF_NETWORK.test(errors) || namesSupplied(errors, files))
     return "The code doesn't fit Lockstep's version of the course's files. It may still compile with \"go test\".";
   const isWhole = files.keys().some((one) => posix.basename(one) === 'go.mod');
   return !isWhole && (OF_SKELETON.test(errors) || errors.includes('-lang was set to'))
     ? "The code may need files of the course that weren't handed in."
     : undefined;
+}
+
+/** Reports whether the errors name a package that we supply because the submission lacks it. */
+function namesSupplied(errors: string, files: Files): boolean {
+  const folders = [...files.keys()].map((path) => `/${posix.dirname(path)}`);
+  const supplied = SUPPLIED.filter((end) => !folders.some((folder) => folder.endsWith(`/${end}`)));
+  return supplied.some((end) => new RegExp(String.raw`\b${posix.basename(end)}\.[A-Z]`).test(errors));
 }
 
 /** Explains why the package of this file doesn't compile. Without `-e`, Go can't vendor MIT's skeleton. */
@@ -62,11 +68,13 @@ export function leftOut(errors: string, files: Files): [name: string, path: stri
     /^(.+\.go):\d+:\d+: undefined: (?:(\w+)\.)?(\w+)$/gm,
   )) {
     const folder = posix.dirname(file.replaceAll('\\', '/'));
+    // An import may have another name than its package.
+    const [, aliased] = new RegExp(String.raw`\b${from}\s+"(?:.*/)?(.+)"`).exec(files.get(file) ?? '') ?? [];
     for (const [path, text] of files) {
       const isInPackage =
         from === undefined
           ? placeOf(posix.dirname(path)) === placeOf(folder)
-          : text.includes(`package ${from}`);
+          : text.includes(`package ${from}`) || posix.basename(posix.dirname(path)) === aliased;
       if (isInPackage && declaredNames([text]).has(name)) return [name, path];
     }
   }

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import type { Year } from '../years.ts';
 import { missingDebugPrints } from './debug-prints.ts';
+import { addOtherLab, isLabPackage, useClerkTypes } from './other-labs.ts';
 import { ported, isConditional } from './other-systems.ts';
 import { besidesPersister } from './persister.ts';
 import { earlyRegistrations } from './registrations.ts';
@@ -18,7 +19,7 @@ import {
   ownTexts,
   vendoredVersion,
 } from './solution.ts';
-import type { Files, Solution } from './solution.ts';
+import type { Files, Solution, Workbench } from './solution.ts';
 import { edited, importsOf, tokensOf } from './tokens.ts';
 
 /*
@@ -64,7 +65,7 @@ const GUEST = join(REPO_ROOT, 'tools', 'go', 'guest');
 const KV_TESTS = 'kvtest1/tests.go';
 const REPLACED = ['labrpc', 'labgob', 'tester1', 'kvtest1'];
 /** The course's packages that we supply only if the folder lacks them, by the end of their import path. */
-const SUPPLIED = ['raftapi', 'kvsrv1/rpc'];
+export const SUPPLIED = ['raftapi', 'kvsrv1/rpc'];
 
 /** Returns the files to compile. Throws {@link Unbuildable} if an import can't be found. */
 export function makeWorkspace(
@@ -78,6 +79,7 @@ export function makeWorkspace(
     options.minor,
   );
   const folders = new Set(solution.packages);
+  let clerkTypes: string | undefined;
   const resolve = (path: string, from: string): string => {
     if (options.isStandard(path)) return path;
     const name = posix.basename(path);
@@ -87,6 +89,8 @@ export function makeWorkspace(
       return placeOf(folder);
     }
     const ours = [...REPLACED, ...SUPPLIED].find((end) => `/${path}`.endsWith(`/${end}`));
+    // Our clerk's interface must use the solution's own types.
+    if (ours === 'kvtest1') clerkTypes ??= resolve('kvsrv1/rpc', from);
     if (ours !== undefined) return `lockstep/${ours}`;
     // Go may leave such a file out. If it doesn't, it reports the file's missing imports by itself.
     if (isConditional(from, files.get(from) ?? '')) return path;
@@ -96,7 +100,7 @@ export function makeWorkspace(
   const { testers, toPort } = options.fallbacks ?? NO_FALLBACKS;
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
-    const hasTester = solution.withTester.includes(folder);
+    const hasTester = solution.withTester.includes(folder) || isLabPackage(files, folder);
     const borrowed = hasTester ? standIns(files, folder, testers) : [];
     const globals = declaredNames(ownTexts(files, folder));
     // A lab may import an earlier lab's store, but its tests don't start that.
@@ -120,10 +124,16 @@ export function makeWorkspace(
         );
     }
   }
-  solution.assemble(
-    { files: workspace, placeOf, glue, resolve: (path, folder) => resolve(path, `${folder}/lockstep.go`) },
-    options.year,
-  );
+  const bench: Workbench = {
+    files: workspace,
+    placeOf,
+    glue,
+    resolve: (path, folder) => resolve(path, `${folder}/lockstep.go`),
+  };
+  solution.assemble(bench, options.year);
+  for (const folder of [...folders])
+    if (!solution.withTester.includes(folder)) addOtherLab(bench, files, folder);
+  if (clerkTypes !== undefined) useClerkTypes(workspace, clerkTypes);
   // The tester fills this struct without naming its fields, and gave it another one in 2026.
   if (!options.year.hasProcesses)
     workspace.set(KV_TESTS, workspace.get(KV_TESTS)?.replace(/^\t+Cfg .*\n/m, '') ?? '');
@@ -173,6 +183,8 @@ function withoutTester(files: Files, folder: string, solution: Solution): [path:
     );
   return filesIn(files, folder).flatMap(([path, text]): [string, string][] => {
     if (!isTesters(path, text)) return [[path, text]];
+    // Only a Raft that the lab starts gets our Persister.
+    if (isPersister(path) && !solution.withTester.includes(folder)) return [[path, text]];
     const added = isPersister(path) ? besidesPersister(text, users()) : undefined;
     return added === undefined ? [] : [[path, added]];
   });
