@@ -39,6 +39,7 @@ describe('a program in Go', () => {
     'reads its own files',
     'finds a file beside its source',
     'asks about its process',
+    'reads the text of an error',
     'reads a reply into another type',
     'sends a recursive type',
     'mixes gob and labgob',
@@ -79,6 +80,7 @@ describe('a program in Go', () => {
     ['sends a signal', 'The code used syscall.Kill'],
     ["reads a file's time", 'The code used FileInfo.ModTime'],
     ['fills the disk', 'Lockstep has room for only 64 MiB'],
+    ['expects its commands to be ints', 'The code checks whether a command or a result has the type int'],
     ['makes its own network', 'The code calls labrpc.MakeNetwork'],
   ])('fails with a doubt if it %s', async (habit, doubt) => {
     expect(JSON.stringify(await verdictOf(habit))).toContain(`go test might not fail here. ${doubt}`);

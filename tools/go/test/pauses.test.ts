@@ -11,7 +11,7 @@ const USUAL = {
   blocksAgain: false,
 };
 
-/** Pauses s0 at `HERE` from 10 to 13 ms, and returns the first row of the report. */
+/** Pauses s0 at `HERE` from 10 to 13 ms, and returns the row that would name it. */
 function rowFor(options: Partial<typeof USUAL>): string | undefined {
   const { code, changeMs, violation, blocksAgain } = { ...USUAL, ...options };
   const helpers = 'func (r *Raft) term() { r.mu.Lock() }; func (r *Raft) saved() { r.disk.ReadRaftState() }';
@@ -27,11 +27,11 @@ function rowFor(options: Partial<typeof USUAL>): string | undefined {
       if (now === changeMs) show?.('fields/len(log)', '2');
     }
   };
-  const lab = namingPauses({ boot, explainers: [() => [{}]] } as unknown as Lab);
+  const lab = namingPauses({ boot } as unknown as Lab);
   lab.boot({ host: { id: 's0' }, worldMs: () => now, show() {}, switched() {} } as never);
   const files = [{ path: 'raft.go', text: text.replace('HERE', 'r.mu.Lock()') }];
   const run = { facts: [], violation, endMs: 5000, lines: { files, steps: [], events: [] } };
-  const [finding] = lab.explainers?.[0]?.(run as unknown as FailedRun<never>) ?? [];
+  const [finding] = lab.suspect?.(run as unknown as FailedRun<never>, [{}])?.findings ?? [];
   const [row] = finding?.evidence ?? [];
   return row && 'sentence' in row ? String(row.sentence) : undefined;
 }
@@ -42,7 +42,7 @@ it.each<[string, Partial<typeof USUAL>]>([
   ['follows a read of the Persister', { code: 'data := r.disk.ReadSnapshot()\nHERE' }],
   ['follows a function that uses the Persister', { code: 'r.saved()\nHERE' }],
   ['left a call blocked in a stall', { violation: { kind: 'liveness' }, blocksAgain: true }],
-])('a report names a pause that %s', (_, options) => {
+])('we suspect a pause that %s', (_, options) => {
   expect(rowFor(options)).toMatch(/on s0 for 3 ms before the Lock at raft\.go:5\b.* log\.$/);
 });
 
@@ -56,6 +56,6 @@ it.each<[string, Partial<typeof USUAL>]>([
   ['ended before the only change', { changeMs: 13 }],
   ['is on another server', { violation: { kind: 'safety', events: [{ node: 's1', atMs: 13 }] } }],
   ['left nothing blocked in a stall', { violation: { kind: 'liveness' } }],
-])('a report omits a pause that %s', (_, options) => {
+])("we don't suspect a pause that %s", (_, options) => {
   expect(rowFor(options)).toBeUndefined();
 });

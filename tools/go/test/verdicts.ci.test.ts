@@ -27,6 +27,14 @@ const check =
 const UNEVEN = 'E/uneven-snapshot-worlds';
 const REVERSED =
   'func reversed(data []byte) []byte { data = slices.Clone(data); slices.Reverse(data); return data }';
+const NO_OP = 'r.log = append(r.log, Entry{Term: r.currentTerm}); r.save()';
+const DECODES_SNAPSHOT = `if decoder := labgob.NewDecoder(bytes.NewBuffer(r.snapshot)); len(r.snapshot) > 0 {
+  var commands []any
+  r.lastIncludedIndex = 0
+  decoder.Decode(&r.lastIncludedIndex)
+  decoder.Decode(&commands)
+  _ = commands[r.lastIncludedIndex]
+}`;
 
 describe('a Raft', () => {
   it.each<Case>([
@@ -77,6 +85,18 @@ describe('a Raft', () => {
         'if r.isLeader && r.last() == 1 {\nr.mu.Unlock(); time.Sleep(time.Millisecond); r.mu.Lock()\n' +
           'return 1, r.currentTerm, false\n}\nreturn r.last(), r.currentTerm',
       ],
+    ],
+    [
+      'appends a no-op as a new leader, and decodes its snapshot',
+      {
+        'B/basic-agree': 'contract',
+        'B/rejoin': 'pass',
+        'C/reliable-churn': 'contract',
+        'D/snapshot-init': 'pass',
+        'E/first-entry': 'pass',
+      },
+      ['r.isLeader, r.beatAt = true,', `${NO_OP}\nr.isLeader, r.beatAt = true,`],
+      ['r.commitIndex, r.lastApplied =', `${DECODES_SNAPSHOT}\nr.commitIndex, r.lastApplied =`],
     ],
     [
       'is from 2016, has a leader in term 0, and persists lastApplied',

@@ -104,9 +104,14 @@ func hasTimeFor(pause time.Duration) bool {
 	return paused+pause <= mostPaused
 }
 
+// The host repeats a failed run without pauses, to learn whether they have caused it.
+//
+//go:wasmimport lockstep mayPause
+func mayPause() bool
+
 func pauseFor(pause time.Duration) {
 	isAllowed := hasTimeFor(pause)
-	if paused += pause; isAllowed {
+	if paused += pause; isAllowed && mayPause() {
 		time.Sleep(pause)
 		resumedStep = steps
 	}

@@ -2,6 +2,7 @@
 package counter
 
 import (
+	"bytes"
 	"fmt"
 	"strconv"
 
@@ -32,12 +33,20 @@ func (m *Machine) DoOp(request any) any {
 	return Reply{m.counter}
 }
 
-// Snapshot returns the counter.
-func (m *Machine) Snapshot() []byte { return []byte(strconv.Itoa(m.counter)) }
+// Snapshot encodes the counter as the course's tester does.
+func (m *Machine) Snapshot() []byte {
+	var data bytes.Buffer
+	labgob.NewEncoder(&data).Encode(m.counter)
+	return data.Bytes()
+}
 
-// Restore sets the counter.
+// Restore sets the counter. It becomes -1 if the data isn't a snapshot.
 func (m *Machine) Restore(data []byte) {
-	m.counter, _ = strconv.Atoi(string(data))
+	var counter int
+	if labgob.NewDecoder(bytes.NewReader(data)).Decode(&counter) != nil {
+		counter = -1
+	}
+	m.counter = counter
 	bridge.Emit(bridge.OutSnapshot, m.counter, 0, 0, "", data)
 }
 
@@ -56,6 +65,7 @@ func Serve(start func(boot service.Boot, maxRaftState int, machine *Machine) (rs
 		var maxRaftState int
 		fmt.Sscan(string(input.Data), &maxRaftState)
 		go service.ServeReplica(func() []any {
+			bridge.IsStandIn = isOurs
 			for _, value := range []any{Inc{}, Dec{}, Null{}, Reply{}} {
 				labgob.Register(value)
 			}
@@ -66,6 +76,15 @@ func Serve(start func(boot service.Boot, maxRaftState int, machine *Machine) (rs
 			return []any{rsm, raft}
 		})
 	}
+}
+
+// The course declares its types in the solution's package, so a solution can't match ours.
+func isOurs(value any) bool {
+	switch value.(type) {
+	case Inc, Dec, Null, Reply:
+		return true
+	}
+	return false
 }
 
 func call(submit Submit, input bridge.Input) {

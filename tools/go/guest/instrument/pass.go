@@ -114,6 +114,7 @@ func (p *pass) walk(root ast.Node, newLoop func() string) {
 		for _, statement := range statementsOf(node) {
 			p.statement(statement, newLoop)
 		}
+		p.assertion(node)
 		return true
 	})
 }

@@ -30,6 +30,9 @@ func TestEachKindOfStatementGetsItsHook(t *testing.T) {
 		"n := 0; next = func() { n++; k := n }":     `#.Global("p.n", &n); next =`,
 		"n := 0; defer func() { n++ }()":            "0; defer",
 		"}; var a, _ = 1, 2; func g() {":            `func init() { #.Global("p.a", &a); }`,
+		"n, ok := log[i].Command.(int)":             `#.Asserting(log[i].Command, "int").(int)`,
+		"switch r := f().(type) { case *IncRep: }":  `r := #.Asserting(f(), "IncRep").(type)`,
+		"op := command.(Op)":                        ":= command.(Op)",
 		"rand := own(); rand.NewSource(1)":          "NewSource(1)",
 	} {
 		got := new(pass).rewrite(`package p; import "math/rand"; func f() {`+code+"}", false)
@@ -50,12 +53,14 @@ var statements = []string{
 	"#: for m.n = 0; ok; m.n++ {@; if ok {continue #}}", "if m.n++; ok {@} else if m.n--; ok {@} else {return}",
 	"_ = func() (n int) {@; panic(&m.n)}", "_ = func() (n int) {for ; ; m.n++ {@}}", "m.Lock = func() {@}",
 	"_ = func(k int) (f func()) {@; return func() {k++; @}}",
+	"interface{}(m.n).(interface{}).(*T).n = interface{}(1).(int)", "#: switch interface{}(m).(type) {case int:@; break #}",
 	"_ = func() (n int) {if m.Encode(&m.n) {return 1} else {@; return 2}}",
 }
 
 const bridge = `package bridge; type Loop struct{}; func (*Loop) Enter() {}; func (*Loop) Turn() {}
 var (Turn, Spawning, Recovering func(); Gap func(int); Encoding func(...string)
 Global func(string, interface{}); Uses func(int, string)
+Asserting func(interface{}, string) interface{}
 Marks [256]uint64); const Mark = 1`
 
 type checker struct{}

@@ -25,6 +25,7 @@ type raftService[Message any] struct {
 // Raft sets the program up for the Raft lab.
 func Raft[Message any](construct func(Boot, chan Message) Peer) {
 	s := &raftService[Message]{read: readerOf[Message](), made: make(chan struct{}), snapshots: make(chan bridge.Input, 1)}
+	bridge.IsStandIn = isCommand
 	bridge.OnInput = func(input bridge.Input) {
 		switch input.Kind {
 		case bridge.InBoot:
@@ -39,6 +40,12 @@ func Raft[Message any](construct func(Boot, chan Message) Peer) {
 			s.snapshots <- input
 		}
 	}
+}
+
+// Our commands are strings, so that reports can name them. Nearly all of the course's are ints.
+func isCommand(value any) bool {
+	_, ok := value.(string)
+	return ok
 }
 
 func (s *raftService[Message]) boot(construct func(Boot, chan Message) Peer, boot Boot) {

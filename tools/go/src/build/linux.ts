@@ -49,6 +49,8 @@ export const AS_ON_LINUX: readonly Readonly<Record<string, readonly Patch[]>>[] 
       first(`if pid == Getpid() && signum == 0 { return nil }; ${lacks('syscall.Kill')}`),
     ],
   ]),
+  // Solutions look for words such as "connection refused" in an error. On Linux, those begin in lower case.
+  { 'syscall/tables_wasip1.go': [[/(?<=^\tE\w+: +")[A-Z](?=[a-z ])/gm, (letter) => letter.toLowerCase()]] },
   reportingCalls('os/exec/lp_wasm.go', /^func [lL]ookPath\(.*\{/m, 'os/exec'),
   reportingCalls('os/pipe_wasm.go', /^func Pipe\(.*\{/m, 'os.Pipe'),
   // Package net asks for the time of /etc/hosts, which never changes.

@@ -2,14 +2,15 @@
  * Names the pause of ours that exposed a bug. Say that `Submit` calls `Start`, and only then takes the lock to register
  * for the result. If we pause before that `Lock`, the result comes first, and `Submit` waits forever.
  *
- * A run has hundreds of pauses, and nearly all are harmless. Leaving one out changes the rest of the run, and so hides
- * unrelated bugs too. So we go by the record: the pause split some work, the server's state changed in between, and
- * the failure points at that work.
+ * A run has hundreds of pauses, and nearly all are harmless. The record gives us one suspect: the pause split some work,
+ * the server's state changed in between, and the failure points at that work. The simulator then repeats the run without
+ * it; see control.ts. Neither fact is enough alone, because any change to a run can hide an unrelated bug.
  */
 import { LineIndex, lostValue, stalledCalls } from '@lockstep/test-harness/explain';
-import type { Explainer, Fact, FailedRun, Finding, Sent } from '@lockstep/test-harness/explain';
+import type { Fact, FailedRun, Finding, Sent, Suspicion } from '@lockstep/test-harness/explain';
 import type { Lab, Observation, Occurrence } from '@lockstep/test-harness/suite';
 import { say } from '../run/words.ts';
+import { controlsFor, limitPauses } from './control.ts';
 import { recordingPauses, type Pause } from './record.ts';
 import { Sections } from './sections.ts';
 
@@ -22,47 +23,42 @@ const PENDING_MS = 1000;
 /** A run's facts, by {@link keyOf} their node and time. */
 type FactsByMoment = ReadonlyMap<string, readonly Fact[]>;
 
-/** Makes an adapted lab's reports name a pause before a `Lock` that is on the path to the failure. */
+/** Makes an adapted lab's reports name a pause before a `Lock` that the failure needs. */
 export function namingPauses<Driver, Script, Seen extends Observation>(
   lab: Lab<Driver, Script, Seen>,
 ): Lab<Driver, Script, Seen> {
-  const labExplainers = (lab.explainers ?? []).map(oncePerRun);
   let pauses: Pause[] = [];
-  const explain: Explainer<never> = (run) => explainPauses(run, pauses, labExplainers);
   return {
     ...lab,
-    // A report has room for only the first findings.
-    explainers: [explain, ...labExplainers],
+    suspect: (run, findings) => suspectPause(run, pauses, findings),
     judges(world) {
       // A new run begins.
       pauses = [];
+      limitPauses(world);
       return lab.judges(world);
     },
     boot: (context) => lab.boot({ ...context, ...recordingPauses(context, pauses) }),
   };
 }
 
-/** Both we and the simulator ask the lab's explainers, and they can be slow. */
-function oncePerRun(explainer: Explainer<never>): Explainer<never> {
-  const cache = new WeakMap<object, Finding[]>();
-  return (run) => cache.getOrInsertComputed(run, () => [...explainer(run)]);
-}
-
-function explainPauses(
+function suspectPause(
   run: FailedRun<never>,
   pauses: readonly Pause[],
-  labExplainers: readonly Explainer<never>[],
-): Finding[] {
-  const fatal = pauses.findLast(ledToDeadlockIn(run));
-  if (fatal !== undefined) return [{ ...describePause(run, fatal), isAlwaysShown: true }];
+  labFindings: readonly Finding[],
+): Suspicion | undefined {
+  const fatal = pauses.find(ledToDeadlockIn(run));
+  if (fatal !== undefined)
+    return {
+      findings: [{ ...describePause(run, fatal), isAlwaysShown: true }],
+      controls: controlsFor(fatal),
+    };
   const suspects = suspectsAmong(run, pauses);
-  if (suspects.length === 0) return [];
+  if (suspects.length === 0) return undefined;
 
-  const labFindings = labExplainers.flatMap((explainer) => [...explainer(run)]);
   // The simulator asks these two only if a lab finds nothing. Our finding would silence them, so we pass theirs on.
   const general = labFindings.length > 0 ? [] : [...stalledCalls(run), ...lostValue(run)];
-  const pause = pauseBehind(run, suspects, [...labFindings, ...general]);
-  return pause === undefined ? [] : [describePause(run, pause), ...general];
+  const pause = firstStuckCall(run, suspects) ?? pauseBehind(run, suspects, [...labFindings, ...general]);
+  return pause && { findings: [describePause(run, pause), ...general], controls: controlsFor(pause) };
 }
 
 /** Returns a test for a pause that let others get ahead on a healthy server, and left its goroutine in a deadlock. */
@@ -94,6 +90,12 @@ function suspectsAmong({ violation, lines, endMs }: FailedRun, pauses: readonly 
   return overtaken.filter(({ stack }) => midWork.has(stack));
 }
 
+/** A call that never returns leaves nothing for a finding to cite. The first one is enough to stall a test. */
+function firstStuckCall({ violation, endMs }: FailedRun, pauses: readonly Pause[]): Pause | undefined {
+  if (violation.kind !== 'liveness') return undefined;
+  return pauses.find(({ isPending, atMs }) => isPending === true && endMs - atMs >= PENDING_MS);
+}
+
 /** Returns the latest pause that the violation or the findings lead to. */
 function pauseBehind(
   run: FailedRun,
@@ -103,9 +105,6 @@ function pauseBehind(
   const cited = new Set(citedMoments(run, findings).map(keyOf));
   const factsByMoment = Map.groupBy(run.facts, keyOf);
   return pauses.findLast((pause) => {
-    // A call that never returns leaves nothing for a finding to cite.
-    const neverReturned = pause.isPending === true && run.endMs - pause.atMs >= PENDING_MS;
-    if (neverReturned && run.violation.kind === 'liveness') return true;
     const moments = momentsOf(pause, pause.endMs ?? run.endMs, factsByMoment);
     return moments.some((moment) => cited.has(keyOf(moment)));
   });

@@ -2,6 +2,7 @@ import type { Host, Timer } from '@lockstep/api';
 import type { BootContext, Sentence } from '@lockstep/test-harness/suite';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { CAPACITY } from '../files/file-system.ts';
+import { mayPause } from '../pauses/control.ts';
 import { watchRaces } from '../races/check.ts';
 import { concurrentMapCrash } from '../races/concurrent-map.ts';
 import type { RaceWatcher } from '../races/watcher.ts';
@@ -87,6 +88,8 @@ export class Instance {
       prepareFiles: addOwnFiles,
       unsupported: (name) => this.#doubt(say('unsupported call', { name })),
       lacks: (call) => this.#doubt(say('not in WebAssembly', { call })),
+      expectsType: (type) => this.#doubt(say('other type', { type })),
+      mayPause,
       diskFull: () => this.#doubt(say('disk limit', { mib: CAPACITY >> 20 })),
       races: this.races,
       passed:

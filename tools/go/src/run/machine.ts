@@ -82,6 +82,10 @@ export interface Owner {
   readonly unsupported?: (name: string) => void;
   /** The program has called something that works on Linux, but not here; see build/linux.ts. */
   readonly lacks?: (call: string) => void;
+  /** The program has asserted that a stand-in has this type of MIT's tester; see guest/bridge/stand_ins.go. */
+  readonly expectsType?: (name: string) => void;
+  /** False once a run must do without the pauses of guest/bridge/hooks.go. */
+  readonly mayPause?: () => boolean;
   /** The program has reached our limit on written files. */
   readonly diskFull?: () => void;
   /** At MIT, this code runs in the process of `go test`. */
@@ -313,6 +317,8 @@ export class Machine {
       ...this.#globals(),
       unsupported: (name: number, size: number) => this.#owner.unsupported?.(this.#read(name, size)),
       lacks: (call: number, size: number) => this.#owner.lacks?.(this.#read(call, size)),
+      expectsType: (name: number, size: number) => this.#owner.expectsType?.(this.#read(name, size)),
+      mayPause: () => Number(this.#owner.mayPause?.() ?? true),
       isInTester: () => Number(this.#owner.isInTester === true),
       sizeInGob: (at: number, size: number) => this.#sizes.of(this.bytes.subarray(at, at + size)),
       goroutineOrder: () => this.#owner.newestFirstPercent ?? 100,

@@ -59,6 +59,10 @@ const ENGLISH = {
     "The code looked for {path}, but that source folder has another path here. Use a path from the package's folder.",
   'not in WebAssembly':
     "The code used {call}, which works on Linux, but not in Lockstep's WebAssembly. Do without it.",
+  'other type': [
+    "The code checks whether a command or a result has the type {type}, as in MIT's tests. Lockstep's have other ",
+    'types, so pass them on without looking inside.',
+  ],
   'disk limit': 'Lockstep has room for only {mib} MiB of files. Write less, or remove old files.',
   'file limit': 'Lockstep lets a job create only {count} files.',
   doubt: 'go test might not fail here. {reason}',
@@ -104,6 +108,10 @@ const ENGLISH = {
     "This may be harmless: {field} kept its old value in a Decode, because gob doesn't send a zero field.",
   'contract/error': "{operation} on {node} returned the error {error}, which a clerk's caller must never see",
   'contract/ErrMaybe': '{operation} on {node} returned ErrMaybe, but the next Get found version {found}',
+  'contract/no-op': [
+    "{node} applied {command} at index {index}, but the test never passed that to Start. MIT's test expects only ",
+    "its own commands there, so a leader can't append a no-op.",
+  ],
   'contract/Leader': "A clerk's Leader() returned {leader}, which isn't the index of a server",
   'contract/not OK':
     "A Put of the current version didn't return OK, although there were no faults and no other clerks",
@@ -132,8 +140,8 @@ const ENGLISH = {
   ],
   'called from': '{place} (called from {caller})',
   'pauses are rare': [
-    'A busy machine can pause there too. go test rarely shows this, because the gap usually lasts only microseconds. ',
-    'Check what your code assumes is unchanged after that Lock.',
+    'Without our pauses, this run passes. A busy machine can pause there too, but go test rarely shows this, because ',
+    'the gap usually lasts only microseconds. Check what your code assumes is unchanged after that Lock.',
   ],
   'both lead': '{other} and {node} both became the leader of term {term}, which is a bug in your Raft.',
   won: '{node} became the leader of term {term}.',

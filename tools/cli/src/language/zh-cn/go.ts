@@ -29,6 +29,8 @@ export const GO: Translation<typeof ENGLISH> = {
   'file from caller': '代码查找过 {path}，但那个源码文件夹在这里的路径不同。请使用相对于包所在文件夹的路径。',
   'not in WebAssembly':
     '代码用到了 {call}，它在 Linux 上可用，在 Lockstep 的 WebAssembly 中却不可用。请改用别的办法。',
+  'other type':
+    '代码检查命令或结果的类型是不是 MIT 测试所用的 {type}。Lockstep 用的是别的类型，所以请原样传递它们，不要查看其内容。',
   'disk limit': 'Lockstep 最多只能存放 {mib} MiB 的文件。请少写一些，或者删除旧文件。',
   'file limit': '在 Lockstep 中，一个作业最多只能创建 {count} 个文件。',
   doubt: 'go test 在这里未必会失败。{reason}',
@@ -91,13 +93,16 @@ export const GO: Translation<typeof ENGLISH> = {
     '其间，另一个 goroutine 开始等锁。这个间隙通常极短，所以 go test 很少暴露这种情况。',
   'called from': '{place}（由 {caller} 调用）',
   'pauses are rare':
-    '机器繁忙时也可能在这里停顿。这个间隙通常只有几微秒，所以 go test 很少暴露这种情况。请检查这次 Lock 之后的代码是否假定状态没有变。',
+    '去掉我们的停顿后，这次运行能通过。机器繁忙时也可能在这里停顿，但这个间隙通常只有几微秒，所以 go test 很少暴露这种情况。请检查这次 Lock 之后的代码是否假定状态没有变。',
   'both lead': '{other} 和 {node} 都成了任期 {term} 的领导者，这是你的 Raft 里的 bug。',
   won: '{node} 成为任期 {term} 的领导者。',
   'test Raft first': '请先运行 raft 实验的测试。',
   'write replaced': '{node} 回复说 {write} 成功了，却在多数派保存该条目之前丢弃了它。',
   'snapshot arrived': '{node} 收到 {from} 的快照。',
   'contract/ErrMaybe': '{node} 上的 {operation} 返回了 ErrMaybe，但随后的 Get 读到的是版本 {found}',
+  'contract/no-op':
+    '{node} 在索引 {index} 应用了 {command}，但测试从未把它传给 Start。MIT 的这个测试要求那里只有它自己的命令，' +
+    '所以领导者不能追加空操作（no-op）。',
   'contract/Leader': 'clerk 的 Leader() 返回了 {leader}，这不是任何服务器的下标',
   restarted: '{node} 重启了。',
   spins:

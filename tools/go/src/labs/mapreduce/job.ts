@@ -35,7 +35,7 @@ export interface Setup {
   readonly isQuiet?: boolean;
 }
 
-const SOCKET = '/tmp/mr-socket';
+const SOCKET = '/tmp/5840-mr-socket';
 const TICK_MS = 50;
 /** A coordinator may refuse to use a worker that was late. So this long after a fault, a new worker joins. */
 const SPARE_AFTER_MS = 40_000;

@@ -26,6 +26,7 @@ import { eventually, loseMessagesAsInYear, underRule } from '../../run/under-rul
 import { vocabulary } from '../../run/vocabulary.ts';
 import { say } from '../../run/words.ts';
 import { ClusterWithAnyTerms, CourseCluster } from './cluster.ts';
+import { NO_OP_RULES, type NoOpRule } from './no-ops.ts';
 import { RaftPeer } from './peer.ts';
 import { rules } from './rules.ts';
 import { freshRun, type RaftRun, type SlowStart } from './run.ts';
@@ -86,7 +87,7 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
     scenarios: (lab.scenarios ?? []).map(adaptTest),
     searched: (lab.searched ?? []).map(adaptTest),
     judges(world) {
-      run = freshRun();
+      run = freshRun(world.settings['noOps'] as NoOpRule | undefined);
       return [noCrash(run), ...lab.judges(world).map(lenient)];
     },
     boot(context) {
@@ -162,8 +163,10 @@ function lenient(judge: Judge<RaftSeen>): Judge<Seen> {
 }
 
 function isExcused({ property, node, events }: Violation, judge: Judge<RaftSeen>, seen: Seen): boolean {
+  if (property === 'validity' && seen.kind === 'applied') return run.noOps.has(seen.command);
   // This judge also demands that a leader's indexes have no gaps.
-  if (judge.property === 'leader completeness' && property === 'contract') return run.hasMissedStart;
+  if (judge.property === 'leader completeness' && property === 'contract')
+    return run.hasMissedStart || run.noOps.allowsGaps;
   // The course's disk is synchronous, so a leader that persists its role can safely go on after a restart.
   if (property === 'election safety' && node !== undefined && events?.[0]?.node === node)
     return 'term' in seen && run.resumed.get(node) === seen.term;
@@ -237,7 +240,7 @@ function adaptTest(test: Test<Cluster>): Test<Cluster> {
       needsSilence: NEEDS_SILENCE.includes(test.id),
       limitMs: TIME_LIMIT_MS[test.id.startsWith('raft/D/') ? 'snapshots' : 'usual'],
     }),
-    settings: { ...test.settings, ...SETTINGS },
+    settings: { ...test.settings, ...SETTINGS, noOps: NO_OP_RULES[test.id] },
     world(plan) {
       const drawn = test.world?.(plan);
       return { ...drawn, settings: { ...drawn?.settings, ...SETTINGS } };

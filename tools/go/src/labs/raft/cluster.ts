@@ -40,6 +40,13 @@ export class CourseCluster extends Cluster {
     if (this.#run().isLenient?.() === true) await super.quietInStages(...options);
   }
 
+  /** In our own tests, the other servers may have elected a leader, and committed its no-op at this index. */
+  override checkNotCommitted(index: number): void {
+    const run = this.#run();
+    const isNoOp = (node: NodeId): boolean => run.noOps.has(this.world.driver(node)?.appliedAt(index) ?? '');
+    if (run.isLenient?.() !== true || !this.appliedBy(index).every(isNoOp)) super.checkNotCommitted(index);
+  }
+
   override stateBytes(node: NodeId): number {
     return savedBytes(this.#run().servers.get(node), 'state');
   }

@@ -1,5 +1,6 @@
 import type { Apply, ApplyMessage, Host, Raft, RaftOptions } from '@lockstep/api';
 import type { RaftStatus, StartResult, Timer } from '@lockstep/api';
+import type { SnapshotData } from '@lockstep/lab-raft/seen';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { toAscii } from '../../run/handlers.ts';
 import { endRun, NOT_IMPLEMENTED, type GoFailed } from '../../run/judging.ts';
@@ -8,6 +9,7 @@ import { GoServer } from '../../run/server.ts';
 import { Watchdog } from '../../run/watchdog.ts';
 import { broken } from '../../run/words.ts';
 import type { RaftRun, SlowStart } from './run.ts';
+import { encodeSnapshot, findSnapshot } from './snapshots.ts';
 
 /** What one boot of a Go Raft needs. */
 export interface PeerSetup extends RaftOptions {
@@ -19,9 +21,6 @@ export interface PeerSetup extends RaftOptions {
   /** True if the service takes snapshots in this test. */
   readonly hasSnapshots: boolean;
 }
-
-/** What `Snapshot` gets. The service needs the index and the term at boot, and a Go Raft doesn't deliver them then. */
-type Envelope = [index: number, term: number, data: unknown];
 
 /** Marks a command that isn't a plain string. */
 const JSON_MARK = 'json:';
@@ -118,9 +117,9 @@ export class RaftPeer implements Raft {
     // The course's service never passes a snapshot that is older than one it has taken or received.
     if (index <= this.#lastSnapshot) return;
     this.#lastSnapshot = index;
-    const envelope: Envelope = [index, this.#appliedTerms.get(index) ?? 0, data];
-    const text = toAscii(envelope);
-    this.#setup.run.snapshots.set(index, text);
+    const { year, snapshots } = this.#setup.run;
+    const text = encodeSnapshot(data as SnapshotData, year);
+    snapshots.set(index, { index, term: this.#appliedTerms.get(index) ?? 0, data, text });
     if (this.#applying === undefined) this.#go.send(INPUT.snapshot(index, text));
     else this.#applying.snapshot = { index, text };
   }
@@ -131,7 +130,7 @@ export class RaftPeer implements Raft {
     const { year, snapshots } = this.#setup.run;
     const text = year.readsStoredSnapshot
       ? snapshot
-      : [...snapshots.values()].findLast((one) => snapshot.includes(one));
+      : [...snapshots.values()].findLast((one) => snapshot.includes(one.text))?.text;
     if (text === undefined) this.#hasOpaqueSnapshot = true;
     else this.#restore(undefined, text);
   }
@@ -141,8 +140,8 @@ export class RaftPeer implements Raft {
     if (!this.#hasOpaqueSnapshot) return;
     this.#hasOpaqueSnapshot = false;
     const { snapshots } = this.#setup.run;
-    const text = snapshots.get(Math.max(...snapshots.keys().filter((taken) => taken < index)));
-    if (text !== undefined) this.#restore(undefined, text);
+    const latest = snapshots.get(Math.max(...snapshots.keys().filter((taken) => taken < index)));
+    if (latest !== undefined) this.#restore(undefined, latest.text);
   }
 
   /** Without snapshots, no tester minds if the Raft applies its dummy entry at index 0. */
@@ -159,16 +158,24 @@ export class RaftPeer implements Raft {
   }
 
   #output(output: Output): void {
-    const { run, hasSnapshots } = this.#setup;
+    const { hasSnapshots } = this.#setup;
     if (output.kind === 'snapshot' || output.kind === 'command') this.#restoreBefore(output.index);
     if (output.kind === 'status') this.#report(this.#termFor(output.term), output.isLeader);
     else if (output.kind === 'started') this.#started(output);
     else if (output.kind === 'snapshot' && hasSnapshots) this.#restore(output.index, output.data);
-    else if (output.kind === 'command' && !this.#isIgnored(output.index)) {
-      const { index, command: text } = output;
+    else if (output.kind === 'command' && !this.#isIgnored(output.index)) this.#applyEntry(output);
+  }
+
+  #applyEntry({ index, command: text }: OutputOf<'command'>): void {
+    const { run, host, context } = this.#setup;
+    const term = run.terms.get(text);
+    if (term !== undefined || !run.noOps.mayBeAt(index)) {
       const command: unknown = text.startsWith(JSON_MARK) ? parsed(text.slice(JSON_MARK.length)) : text;
-      this.#applyCommand({ kind: 'command', index, term: run.terms.get(text) ?? 0, command });
+      return this.#applyCommand({ kind: 'command', index, term: term ?? 0, command });
     }
+    if (run.noOps.failsTest(index, text))
+      return void endRun(run, context, broken('contract/no-op', { node: host.id, command: text, index }));
+    this.#applyCommand(run.noOps.messageFor(index, text));
   }
 
   /**
@@ -201,13 +208,14 @@ export class RaftPeer implements Raft {
     } else if (isLeader) {
       start.call.result = { index, term: term + run.termOffset };
       run.terms.set(start.command, start.call.result.term);
+      run.noOps.started(start.call.result);
     }
     start.call.onOver?.();
   }
 
   #restore(given: number | undefined, text: string): void {
-    const envelope = parsed(text);
-    const [own, term, data] = Array.isArray(envelope) ? (envelope as Envelope) : [0, 0, null];
+    const { year, snapshots } = this.#setup.run;
+    const { index: own = 0, term = 0, data = null } = findSnapshot(text, snapshots, year) ?? {};
     const index = given ?? own;
     if (this.#ignoresOld && index <= this.#lastApplied) return;
     this.#lastSnapshot = Math.max(this.#lastSnapshot, index);
@@ -217,6 +225,7 @@ export class RaftPeer implements Raft {
   #queue(message: ApplyMessage): void {
     this.#lastApplied = message.index;
     this.#appliedTerms.set(message.index, message.term);
+    this.#setup.run.noOps.applied(message);
     this.#go.hold(() => {
       this.#inbox.push(message);
       this.#deliver();
@@ -253,6 +262,7 @@ export class RaftPeer implements Raft {
     this.#booted = undefined;
     // A leader that moves to a later term without stepping down has won no election.
     const { run, host } = this.#setup;
+    run.noOps.sawTerm(term);
     if (isLeader && this.#status.isLeader && !run.blocked.has(host.id)) this.#ledTerm = term;
     this.#isAlmostLeader = isLeader && term !== this.#ledTerm;
     this.#status = { term, isLeader: isLeader && !this.#isAlmostLeader };

@@ -1,10 +1,13 @@
 import type { ApplyMessage, NodeId, StartResult } from '@lockstep/api';
 import { freshGoRun, type GoRun } from '../../run/judging.ts';
+import { NoOps, type NoOpRule } from './no-ops.ts';
+import type { Taken } from './snapshots.ts';
 
 /** What the servers of one run share with the test. The solution can't reach it. */
 export interface RaftRun extends GoRun {
   /** What the services have passed to `Snapshot`, by index. */
-  readonly snapshots: Map<number, string>;
+  readonly snapshots: Map<number, Taken>;
+  readonly noOps: NoOps;
   /** The commands that each server has applied in any boot, by index. */
   readonly applied: Map<NodeId, Map<number, ApplyMessage>>;
   /** Some Rafts count their terms from -1. If they use term 0, the lab sees each term one higher. */
@@ -33,10 +36,11 @@ export interface SlowStart {
 }
 
 /** Returns the state at the start of a run. */
-export function freshRun(): RaftRun {
+export function freshRun(noOpRule?: NoOpRule): RaftRun {
   return {
     ...freshGoRun(),
     snapshots: new Map(),
+    noOps: new NoOps(noOpRule),
     applied: new Map(),
     terms: new Map(),
     resumed: new Map(),

@@ -80,7 +80,7 @@ export class Replica {
     const [node, counter, { incs }] = [this.#context.host.id, output.index, this.#tally];
     this.counter = counter;
     if (output.kind === 'snapshot') {
-      if (output.data === String(counter)) return this.#note('Restore', say('restored', { node, counter }));
+      if (counter >= 0) return this.#note('Restore', say('restored', { node, counter }));
       return void this.#fail(broken('contract/snapshot', { node, bytes: output.data.length }));
     }
     const request = /^counter\.(Inc|Dec|Null)$/.exec(output.command)?.[1];
