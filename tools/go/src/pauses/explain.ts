@@ -2,9 +2,9 @@
  * Names the pause of ours that exposed a bug. Say that `Submit` calls `Start`, and only then takes the lock to register
  * for the result. If we pause before that `Lock`, the result comes first, and `Submit` waits forever.
  *
- * A run has hundreds of pauses, and nearly all are harmless. The record gives us one suspect: the pause split some work,
- * the server's state changed in between, and the failure points at that work. The simulator then repeats the run without
- * it; see control.ts. Neither fact is enough alone, because any change to a run can hide an unrelated bug.
+ * A run has hundreds of pauses, and nearly all are harmless. The record gives us one suspect: the pause split some
+ * work, the server's state changed in between, and the failure points at that work. The simulator then repeats the run
+ * without it; see control.ts. Neither fact is enough alone, because any change to a run can hide an unrelated bug.
  */
 import { LineIndex, lostValue, stalledCalls } from '@lockstep/test-harness/explain';
 import type { Fact, FailedRun, Finding, Sent, Suspicion } from '@lockstep/test-harness/explain';

@@ -1,4 +1,4 @@
-/* Any lab's package can import any other's, if only for its `DPrintf`. That package must then compile with our tester. */
+/* Any lab's package can import any other's, if only for its `DPrintf`. It must then compile with our tester. */
 import { posix } from 'node:path';
 import { addedMethods } from './persister.ts';
 import { declaredNames, filesIn, ownTexts, type Files, type Workbench } from './solution.ts';

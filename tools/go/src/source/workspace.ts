@@ -79,7 +79,6 @@ export function makeWorkspace(
     options.minor,
   );
   const folders = new Set(solution.packages);
-  let clerkTypes: string | undefined;
   const resolve = (path: string, from: string): string => {
     if (options.isStandard(path)) return path;
     const name = posix.basename(path);
@@ -90,7 +89,7 @@ export function makeWorkspace(
     }
     const ours = [...REPLACED, ...SUPPLIED].find((end) => `/${path}`.endsWith(`/${end}`));
     // Our clerk's interface must use the solution's own types.
-    if (ours === 'kvtest1') clerkTypes ??= resolve('kvsrv1/rpc', from);
+    if (ours === 'kvtest1') useClerkTypes(workspace, resolve('kvsrv1/rpc', from));
     if (ours !== undefined) return `lockstep/${ours}`;
     // Go may leave such a file out. If it doesn't, it reports the file's missing imports by itself.
     if (isConditional(from, files.get(from) ?? '')) return path;
@@ -131,13 +130,8 @@ export function makeWorkspace(
     resolve: (path, folder) => resolve(path, `${folder}/lockstep.go`),
   };
   solution.assemble(bench, options.year);
-  for (const folder of [...folders])
-    if (!solution.withTester.includes(folder)) addOtherLab(bench, files, folder);
-  if (clerkTypes !== undefined) useClerkTypes(workspace, clerkTypes);
-  // The tester fills this struct without naming its fields, and gave it another one in 2026.
-  if (!options.year.hasProcesses)
-    workspace.set(KV_TESTS, workspace.get(KV_TESTS)?.replace(/^\t+Cfg .*\n/m, '') ?? '');
-  workspace.set('year.go', yearFile(options.year));
+  for (const folder of folders) if (!solution.withTester.includes(folder)) addOtherLab(bench, files, folder);
+  fitToYear(workspace, options.year);
   workspace.set('solution/go.mod', `module solution\n\ngo 1.${version}\n`);
   workspace.set('go.mod', rootManifest(version));
   workspace.set(FLAGS, [...folders].flatMap((one) => languageFlag(files, one, solution, options)).join('\n'));
@@ -188,6 +182,13 @@ function withoutTester(files: Files, folder: string, solution: Solution): [path:
     const added = isPersister(path) ? besidesPersister(text, users()) : undefined;
     return added === undefined ? [] : [[path, added]];
   });
+}
+
+function fitToYear(workspace: Map<string, string>, year: Year): void {
+  // The tester fills this struct without naming its fields, and gave it another one in 2026.
+  if (!year.hasProcesses)
+    workspace.set(KV_TESTS, workspace.get(KV_TESTS)?.replace(/^\t+Cfg .*\n/m, '') ?? '');
+  workspace.set('year.go', yearFile(year));
 }
 
 /** Sets the guest's switches. */

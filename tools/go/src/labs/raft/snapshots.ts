@@ -1,4 +1,4 @@
-/* A Raft may decode the service's snapshots, so ours have the values that MIT's tester encodes, in guest/gob's lines. */
+/* A Raft may decode the service's snapshots, so ours have the values of MIT's tester, in guest/gob's lines. */
 import type { SnapshotData } from '@lockstep/lab-raft/seen';
 import { toAscii } from '../../run/handlers.ts';
 import type { Year } from '../../years.ts';
