@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Host, KvOptions, NodeId, Raft, RaftStatus, ShardDeps, StartRaft } from '@lockstep/api';
 import { closeToOthers, messageOf } from '@lockstep/files';
 import { startHost, type ParentProcess, type RunningHost } from '@lockstep/host';
@@ -15,7 +15,7 @@ import { markOutdated, readBehind, startOnSoundDisk, storeBehind } from './disks
 import { fence } from './disks/fence.ts';
 import { identityOf } from './disks/identity.ts';
 import { joinGroup } from './disks/join.ts';
-import { isReplacement, markReplacement } from './disks/lost.ts';
+import { disksOf, isReplacement, markReplacement, noteDisk } from './disks/lost.ts';
 import type { CopyChecks } from './disks/marks.ts';
 import { refuseIncompletePeers } from './disks/required-rpcs.ts';
 import { Roster } from './disks/roster.ts';
@@ -105,8 +105,16 @@ async function enroll(
   const { id, folder, place, runs, servers, mayFound = false, isSpread = false } = settings;
   const directory = join(folder, 'disk');
   const roster = new Roster(host, `${runs} (${servers.length} servers, ${entries} restored entries)`);
+  const newId = randomUUID();
   // On one machine, the cluster's folder shows whether this is the server's first disk.
-  await roster.open(randomUUID(), isReplacement(directory) ? 'lost' : isSpread ? 'new' : 'member');
+  await roster.open(newId, isReplacement(directory) ? 'lost' : isSpread ? 'new' : 'member');
+  const data = dirname(folder);
+  const listed = disksOf(data, id);
+  const hasHistory = roster.state === 'member' && roster.own !== newId;
+  const isMovedIn = hasHistory && listed.length > 0 && !listed.includes(roster.own);
+  const adopt = (): void => reportFailure(parent, () => noteDisk(data, id, roster.own));
+  if (!isMovedIn) adopt();
+  const copies = { ...copyChecksOf(id, directory, parent), adopt: isMovedIn ? adopt : undefined };
   const peers = place.group.servers.filter((server) => server !== id);
   // On one machine, all servers run the same Lockstep.
   if (isSpread)
@@ -120,7 +128,7 @@ async function enroll(
     mayFound,
     report: (recovery) => parent.send({ kind: 'recovery', ...recovery }),
     // An injected lying disk must reach the code under test, and not be replaced as an old copy.
-    ...(parent.faults === undefined ? { copies: copyChecksOf(id, directory, parent) } : {}),
+    ...(parent.faults === undefined ? { copies } : {}),
     shutOut: (by) => {
       const reason =
         `${by} knows another disk of ${id}, so one of them runs on an old folder. Move the old one away, so that ` +
@@ -133,16 +141,18 @@ async function enroll(
   return roster;
 }
 
+function reportFailure(parent: Starter, write: () => void): void {
+  try {
+    write();
+  } catch (error) {
+    parent.diskFailed(new Error(messageOf(error)));
+  }
+}
+
 function copyChecksOf(id: NodeId, directory: string, parent: Starter): CopyChecks {
   return {
     behind: readBehind(directory),
-    storeBehind: (peers) => {
-      try {
-        storeBehind(directory, peers);
-      } catch (error) {
-        parent.diskFailed(new Error(messageOf(error)));
-      }
-    },
+    storeBehind: (peers) => reportFailure(parent, () => storeBehind(directory, peers)),
     outdated: (witness) => {
       const reason = `${directory} is an old copy: ${witness} has seen later writes of ${id}`;
       try {
@@ -215,7 +225,7 @@ async function serve(settings: ServerSettings, parent: Starter): Promise<void> {
     },
   );
   hasStarted = true;
-  serveStatus(host, status, meter, move.announce);
+  serveStatus(host, () => (roster.isPaused ? undefined : status()), meter, move.announce);
   reportChanges(parent, () => {
     const { term, isLeader, leaderHint } = status();
     return { kind: 'status', term, isLeader, ...(leaderHint === undefined ? {} : { leaderHint }) };

@@ -118,7 +118,7 @@ export type Recovery =
   | { readonly step: 'answer' | 'majority'; readonly servers: readonly NodeId[] }
   /** It treats these servers as down until their Lockstep is upgraded. */
   | { readonly step: 'upgrade'; readonly servers: readonly NodeId[] }
-  /** It treats these servers as down, because a majority shows that they come from another clone of the cluster. */
+  /** It treats these servers as down, because a majority shows that they come from another cluster or clone. */
   | { readonly step: 'forked'; readonly servers: readonly NodeId[] }
   /** Its log talks to no peer, until the step `forked` or `resumed`. */
   | ({ readonly step: 'paused' } & Dispute)

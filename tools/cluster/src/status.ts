@@ -21,7 +21,7 @@ export interface StatusRequest {
 }
 
 interface StatusRpc {
-  status(request: StatusRequest | undefined): ServerStatus;
+  status(request: StatusRequest | undefined): ServerStatus | undefined;
 }
 
 /** The RPC scope for status requests. */
@@ -30,16 +30,18 @@ const CLUSTER = 'cluster';
 /** A server that doesn't respond within this time counts as down. */
 const ANSWER_WITHIN_MS = 200;
 
-/** Lets other processes of the cluster ask for this server's status. */
+/** Lets other processes of the cluster ask for this server's status. Without one, it counts as down. */
 export function serveStatus(
   host: Host,
-  status: () => RaftStatus,
+  status: () => RaftStatus | undefined,
   meter: UsageMeter,
   announce: (movingBytes: number) => void,
 ): void {
   const service: StatusRpc = {
     status: (request) => {
-      const { term, isLeader } = status();
+      const current = status();
+      if (current === undefined) return undefined;
+      const { term, isLeader } = current;
       if (isLeader && request?.measure === true) meter.request();
       if (request?.movingBytes !== undefined) announce(request.movingBytes);
       return { term, isLeader, usage: meter.usage, isMeasuring: meter.isWanted };

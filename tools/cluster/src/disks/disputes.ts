@@ -5,12 +5,16 @@ import type { NodeId } from '@lockstep/api';
  *
  * If only one disk lacks its mark, that disk is behind. If both do, each server has met another copy of the other, so
  * they come from different clones. A rollback alone never looks like that to a server that wasn't rolled back.
+ * Servers that know no disk in common come from different clusters. They count as forked too.
  *
  * A server that is behind a peer, or forked from it, pauses its log until a majority settles the dispute:
  *
  * - A majority fits this server, doesn't fit the peer, and has met another copy of the peer. The peer is then a
  *   stranger, and this server goes on without it. The stranger keeps its disk, which may have acknowledged writes.
  * - A majority fits the peer, and this server is only behind. It's then an old copy.
+ *
+ * A majority can't tell whether it's the one in the wrong place, but the cluster's folder lists its disks. A disk that
+ * was moved in from elsewhere overrules no peer. It pauses until it has met them all, and is forked from none.
  *
  * Nothing is given up before that, so the order in which servers meet doesn't matter.
  */
@@ -38,10 +42,12 @@ export type Meetings = ReadonlyMap<NodeId, Meeting>;
 export interface Dispute {
   /** The peers that have seen later writes of this server. */
   readonly behind: readonly NodeId[];
-  /** The peers that come from another clone. */
+  /** The peers that come from another cluster or clone. */
   readonly forked: readonly NodeId[];
   /** The peers that not everyone has met yet. If there are none, only the user can settle the dispute. */
   readonly awaited: readonly NodeId[];
+  /** True if the cluster's folder doesn't list this server's disk. */
+  readonly isMovedIn?: boolean;
 }
 
 /** Judges one server's disputes by what its peers have reported. */
@@ -54,7 +60,7 @@ export class Jury {
     this.#meetings = meetings;
   }
 
-  /** True if a majority shows that this peer comes from another clone. */
+  /** True if a majority shows that this peer comes from another cluster or clone. */
   isStranger(peer: NodeId): boolean {
     const relations = [
       this.#meetings.get(peer)?.relation,
@@ -76,6 +82,15 @@ export class Jury {
       this.#meetings.get(peer)?.boot === undefined ||
       jurors.some((juror) => juror !== peer && this.#relation(juror, peer) === undefined);
     return { behind, forked, awaited: this.#peers.filter(isAwaited) };
+  }
+
+  /** Returns the dispute that keeps a disk from elsewhere out, if there is one. */
+  disputeOfMovedIn(): Dispute | undefined {
+    const dispute = this.dispute([]);
+    if (dispute !== undefined && dispute.forked.length > 0) return { ...dispute, isMovedIn: true };
+    const awaited = this.#peers.filter((peer) => !this.#meetings.has(peer));
+    if (awaited.length === 0) return undefined;
+    return { behind: dispute?.behind ?? [], forked: [], awaited, isMovedIn: true };
   }
 
   /** Returns the peer whose majority proves that this server is an old copy, if any. */
@@ -110,10 +125,15 @@ export class Jury {
 }
 
 /** Tells the user why a server has paused, and what settles it. */
-export function explainDispute(id: NodeId, { behind, forked }: Dispute): string {
+export function explainDispute(id: NodeId, { behind, forked, isMovedIn }: Dispute): string {
+  if (isMovedIn === true)
+    return (
+      `${id} has a folder from another cluster. Put its own folder back. Or give a majority their folders from ` +
+      'one cluster, and move the other folders away. Then restart the servers.'
+    );
   if (forked.length > 0)
     return (
-      `${id} comes from another clone of the cluster than ${forked.join(', ')}, and no majority sides with it. ` +
+      `${id} comes from another cluster or clone than ${forked.join(', ')}, and no majority sides with it. ` +
       'Give a majority their folders from one clone, move the other folders away, and restart the servers.'
     );
   return (

@@ -5,7 +5,7 @@ import { appendText, writeWhole } from '@lockstep/files';
 import { ClusterRefused, type ReplicaGroup } from '../messages.ts';
 import { removeEmptyDynamoList } from '../migrations/empty-list-of-disks.ts';
 
-/** This file lists the servers that have had a disk. It starts with a line break. */
+/** This file lists the servers that have had a disk, and the ids of those disks. It starts with a line break. */
 const DISKS_MADE = 'disks-made';
 
 /** A disk's directory has this file while it replaces a lost one. */
@@ -20,6 +20,18 @@ export function isReplacement(directory: string): boolean {
 export function markReplacement(directory: string, isMarked: boolean): void {
   if (!isMarked) return rmSync(join(directory, REPLACEMENT), { force: true });
   writeWhole(join(directory, REPLACEMENT), '');
+}
+
+/** Returns the ids of the disks that a server has had in a cluster's folder. Releases up to 2.0.0 note none. */
+export function disksOf(data: string, server: NodeId): string[] {
+  const list = join(data, DISKS_MADE);
+  const lines = existsSync(list) ? readFileSync(list, 'utf8').split('\n') : [];
+  return lines.filter((line) => line.startsWith(`${server} `)).map((line) => line.slice(server.length + 1));
+}
+
+/** Adds a disk to the result of {@link disksOf}. */
+export function noteDisk(data: string, server: NodeId, disk: string): void {
+  if (!disksOf(data, server).includes(disk)) appendText(join(data, DISKS_MADE), `\n${server} ${disk}`);
 }
 
 /** Notices missing disks in a cluster's folder, even if no other server is left to remember them. */

@@ -25,6 +25,8 @@ export interface CopyChecks {
   readonly storeBehind: (peers: readonly NodeId[]) => void;
   /** Called once if a majority proves that this disk is an old copy. */
   readonly outdated: (witness: NodeId) => void;
+  /** Set if the disk was moved in from elsewhere. Called once no peer disputes its place. */
+  readonly adopt?: (() => void) | undefined;
 }
 
 /** The options of {@link exchangeMarks}. */
@@ -59,13 +61,14 @@ class Exchange {
   readonly #strangers = new Set<NodeId>();
   #behind: readonly NodeId[];
   #reported = JSON.stringify({ step: 'resumed' } satisfies Recovery);
-  #isPaused = false;
+  #isMovedIn: boolean;
   #isOutdated = false;
 
   constructor(roster: Roster, options: Required<MarkOptions>) {
     this.#roster = roster;
     this.#options = options;
     this.#behind = options.copies.behind;
+    this.#isMovedIn = options.copies.adopt !== undefined;
     for (const peer of this.#behind) this.#meetings.set(peer, { relation: 'behind' });
   }
 
@@ -75,7 +78,7 @@ class Exchange {
     await Promise.all(peers.map((peer) => this.#exchangeWith(peer)));
     // Only a failed write rejects, and the host reports that.
     for (const peer of peers) this.#keepExchanging(peer).catch(() => undefined);
-    while (this.#isPaused) await this.#roster.host.clock.sleep(GREET_EVERY_MS);
+    while (this.#roster.isPaused) await this.#roster.host.clock.sleep(GREET_EVERY_MS);
   }
 
   /** An idle server greets too, because a peer may come back with another folder. */
@@ -121,6 +124,8 @@ class Exchange {
     const isSameDisk = isAccepted && answer.disks[peer] === roster.disks.get(peer);
     // A witness that has lost its disk, or is on another one, doesn't take back what it has seen.
     if (this.#behind.includes(peer) && !(isSameDisk && answer.state === 'member')) return 'behind';
+    const isRelated = [...roster.disks].some(([server, disk]) => answer.disks[server] === disk);
+    if (!isRelated && answer.state === 'member') return 'forked';
     const isPeerBehind = isSameDisk ? answer.lacksMark === true : roster.hasRetired(peer, answer.disks[peer]);
     if (isBehind) return isPeerBehind ? 'forked' : 'behind';
     return isSameDisk && !isPeerBehind ? 'fits' : 'ahead';
@@ -130,10 +135,13 @@ class Exchange {
     const { peers, copies } = this.#options;
     const { checkedBy } = this.#roster;
     const jury = new Jury(peers, this.#meetings);
-    for (const peer of peers) if (jury.isStranger(peer)) this.#strangers.add(peer);
+    const objection = this.#isMovedIn ? jury.disputeOfMovedIn() : undefined;
+    if (this.#isMovedIn && objection === undefined) copies.adopt?.();
+    this.#isMovedIn = objection !== undefined;
+    for (const peer of peers) if (!this.#isMovedIn && jury.isStranger(peer)) this.#strangers.add(peer);
     const strangers = peers.filter((peer) => this.#strangers.has(peer));
-    const dispute = jury.dispute(strangers);
-    this.#isPaused = dispute !== undefined;
+    const dispute = objection ?? jury.dispute(strangers);
+    this.#roster.isPaused = dispute !== undefined;
     checkedBy.clear();
     if (dispute === undefined) for (const peer of this.#checked) checkedBy.add(peer);
 

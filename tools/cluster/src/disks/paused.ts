@@ -15,7 +15,11 @@ export class PausedServers {
   /** Returns the reason why each of these servers can't resume, if it waits only for peers that won't come. */
   stuckAmong(servers: readonly NodeId[], isGone: (peer: NodeId) => boolean): Map<NodeId, string> {
     const stuck = new Map<NodeId, string>();
-    for (const [id, dispute] of this.#disputes)
+    // A server that was moved in comes first, because its reason names the folder that is in the wrong place.
+    const disputes = [...this.#disputes].toSorted(
+      ([, a], [, b]) => Number(b.isMovedIn === true) - Number(a.isMovedIn === true),
+    );
+    for (const [id, dispute] of disputes)
       if (servers.includes(id) && dispute.awaited.every(isGone)) stuck.set(id, explainDispute(id, dispute));
     return stuck;
   }

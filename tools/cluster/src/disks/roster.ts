@@ -98,6 +98,8 @@ export class Roster {
   readonly checkedBy = new Set<NodeId>();
   /** How this server relates to each peer that it has met in this boot. */
   readonly views = new Map<NodeId, View>();
+  /** True while a dispute keeps the log from all peers. */
+  isPaused = false;
   /** The number of writes that the log has started in this boot. */
   logWrites = 0;
   /** This disk's stored marks, by peer. */

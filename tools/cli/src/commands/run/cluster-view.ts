@@ -167,7 +167,7 @@ function describeRecovery(io: Io, id: string, recovery: Recovery): string {
     case 'forked':
       return said(
         io,
-        `${id} goes on without ${servers}, from another clone of the cluster: move those folders away, and restart`,
+        `${id} goes on without ${servers}, from another cluster or clone: move those folders away, and restart`,
       );
     case 'paused':
       return recovery.awaited.length === 0
