@@ -17,7 +17,12 @@ export const ROTATING: Readonly<Record<string, readonly string[]>> = {
   ],
   'unfinished code': ['tools/checks/test/solutions.ci', 'tools/go/test/unfinished.full'],
   'other browsers': ['tools/site/test/'],
-  'property tests': ['libs/linearizability', 'test/fuzz.test', 'test/home-and-grader'],
+  'property tests': [
+    'libs/linearizability',
+    'test/fuzz.test',
+    'test/home-and-grader',
+    'true-history/terms.ci',
+  ],
   'real processes': ['test/chaos.full', 'test/losses.full'],
 };
 
