@@ -51,7 +51,7 @@ export class Client implements ClientDriver {
     const context = this.#context;
     const { method } = request;
     const operation = describeRequest(request, NOTATION);
-    context.observe({ kind: 'asked', text: TRACE.say('calls', { operation }) });
+    context.observe({ kind: 'asked', text: TRACE.say('calls', { operation }), request });
     const controller = this.#controllers.getOrInsertComputed(number, () => this.#make('controller'));
     checkMethod(controller, 'controller', method);
     if (method === 'query') {

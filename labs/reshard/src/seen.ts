@@ -2,7 +2,7 @@ import type { StoreInput } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
 import type { Called, Returned, StatusChanged } from '@lockstep/test-harness/services';
 import type { Config } from './config.ts';
-import type { Outcome } from './driver.ts';
+import type { Outcome, Request } from './driver.ts';
 
 /** What this lab's judges observe: the calls and results of clerks and controllers, but no internal state. */
 export type ReshardSeen = Called<StoreInput> | Returned<Outcome> | Asked | Told | StatusChanged;
@@ -11,6 +11,7 @@ export type ReshardSeen = Called<StoreInput> | Returned<Outcome> | Asked | Told 
 export interface Asked {
   readonly kind: 'asked';
   readonly text: Sentence;
+  readonly request: Request;
 }
 
 /** A controller's method returns. Only a query has a configuration. */

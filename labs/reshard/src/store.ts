@@ -28,8 +28,9 @@ export function storeClient(context: Context, stepper: CallStepper): VersionedCl
       throw error;
     }),
   );
-  const clerk = readLayer(context).clerk(host, [...context.servers]);
+  // A student's own test has three servers by default, but they wouldn't share their data.
   const [to = ''] = context.servers;
+  const clerk = readLayer(context).clerk(host, [to]);
 
   async function putIf(key: string, value: string, version: number): Promise<number | undefined> {
     const failuresBefore = failures;

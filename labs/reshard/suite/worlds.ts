@@ -50,7 +50,7 @@ function drawNext({ world, shards }: Arena, before: Config): Config {
 async function disturbGroup({ cluster, world }: Arena): Promise<void> {
   const gid = world.draw.pick(GIDS);
   await world.sleep(world.draw.integer(0, 30));
-  const faults = [
+  const faults: (() => unknown)[] = [
     () => cluster.stop(gid),
     async () => cluster.crash(await cluster.leaderOf(gid)),
     () => cutOffLeader(cluster, gid),
