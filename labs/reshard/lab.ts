@@ -26,6 +26,8 @@ export default defineLab<Driver, Cluster, ReshardSeen>({
   reference: '../../libs/reshard/src/index.ts',
   libraries: { '@lockstep/kv': '../../libs/kv/src/index.ts', '@lockstep/rsm': '../../libs/rsm/src/index.ts' },
   layers: ['raft', 'kv'],
+  // The starter's replica.ts is what students write in the key/value lab's part B.
+  reveals: 'kv',
   firstSteps,
   parts,
   costs: costBounds,

@@ -38,6 +38,7 @@ export const labDescriptionSchema = z
     layers: names,
     parts: z.array(part).readonly(),
     place: count.exactOptional(),
+    reveals: text.exactOptional(),
     firstSteps: part.exactOptional(),
     costs: z.array(z.array(text).readonly()).readonly().exactOptional(),
     scenarios: tests,

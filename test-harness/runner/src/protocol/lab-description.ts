@@ -13,6 +13,7 @@ export function describeLab(lab: Lab): LabDescription {
     layers: lab.layers,
     parts: lab.parts.map(describePart),
     ...(lab.place === undefined ? {} : { place: lab.place }),
+    ...(lab.reveals === undefined ? {} : { reveals: lab.reveals }),
     ...(lab.firstSteps === undefined ? {} : { firstSteps: describePart(lab.firstSteps) }),
     ...(lab.costs === undefined ? {} : { costs: lab.costs }),
     scenarios: (lab.scenarios ?? []).map(describeTest),

@@ -58,6 +58,8 @@ export interface Lab<Driver = unknown, Script = unknown, Seen extends Observatio
   readonly common?: CommonToTests<Script>;
   /** The lab's position in the course. Smaller numbers come first, and labs without one come last. */
   readonly place?: number;
+  /** The id of a lab whose solution this lab's starter partly contains. A course then gets this lab only by name. */
+  readonly reveals?: string;
   /** Part 0: tests that pass after the first hour of work. They aren't graded, and their ids are `<lab>/0/<name>`. */
   readonly firstSteps?: Part<Script>;
   /**

@@ -53,6 +53,15 @@ test('a reference that shares code with an open lab needs its own option', async
   expect((await cli.lockstep([...line, '--with-shared-code'], { cwd })).status).toBe(0);
 });
 
+test("a lab whose starter reveals another's solution joins a course only by name", async () => {
+  const cwd = cli.makeFolder();
+  const isThere = (lab: string): boolean => existsSync(join(cwd, 'course/work', lab));
+  await cli.lockstep(['course', 'course'], { cwd });
+  expect([isThere('kv'), isThere('reshard')]).toEqual([true, false]);
+  await cli.lockstep('course course --update --labs reshard'.split(' '), { cwd });
+  expect(isThere('reshard')).toBe(true);
+});
+
 describe('the stock site', () => {
   test("isn't written in or below a term's folder, and the message names the course", async () => {
     const cwd = cli.makeFolder({ 'term.yml': SETTINGS, 'downloads/notes.txt': '' });

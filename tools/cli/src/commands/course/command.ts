@@ -11,7 +11,10 @@ export function addCourse(program: Command, io: Io, settle: (status: number) => 
     )
     .argument('<folder>', 'the folder to create')
     .option('--config <file>', 'the grading.yaml file with your labs, parts, points and due dates')
-    .option('--labs <ids>', 'the labs to include, e.g. raft,kv; otherwise those in --config, or all')
+    .option(
+      '--labs <ids>',
+      'the labs to include, e.g. raft,kv; otherwise those in --config, or all but reshard',
+    )
     .option('--reference <ids>', 'include the compiled solutions to these labs, e.g. after their deadline')
     .option('--with-shared-code', 'allow a reference that contains part of our solution to another lab')
     .option(

@@ -289,8 +289,9 @@ export function handoutsOf(
 }
 
 /**
- * Returns the named labs, or all labs. An update keeps the course's existing labs, because dropping one could publish
- * its reference. It adds only those of `--labs`, because the settings may have labs for later in the term.
+ * Returns the named labs, or all that reveal no other's solution.
+ * An update keeps the course's existing labs, because dropping one could publish its reference.
+ * It adds only those of `--labs`, because the settings may have labs for later in the term.
  * Settings with assignments say which labs are released.
  */
 function chooseLabs(
@@ -303,7 +304,7 @@ function chooseLabs(
   const isNew = update !== true && previous.labs.length === 0;
   const named = labs === undefined && isNew ? configured : wordsOf(labs ?? '').map((id) => findLab(all, id));
   if (read?.assignments !== undefined) named.push(...releasedLabs(all, read.assignments));
-  if (isNew && named.length === 0) return [...all];
+  if (isNew && named.length === 0) return all.filter(({ reveals }) => reveals === undefined);
   // The order stays the same, so that an update only appends to the README's table.
   const order = [...(previous.texts.get('README.md') ?? '').matchAll(/\(labs\/([\w-]+)\/(?:README|go)/g)];
   const listed = order.flatMap(([, id]) => previous.labs.filter((lab) => lab.id === id));
