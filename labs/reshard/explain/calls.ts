@@ -1,7 +1,7 @@
 /* Reads and lists the RPCs of a sharded store. Their types are the solution's own, so we go by the fields' names. */
 import { describeCall, fieldsOf, findPart, quote } from '@lockstep/test-harness/explain';
 import type { Finding, Sent } from '@lockstep/test-harness/explain';
-import { groupOf } from '../src/names.ts';
+import { CONFIGURATIONS, groupOf } from '../src/names.ts';
 
 /** How many calls of one story a report lists. */
 export const MOST_CALLS = 4;
@@ -59,5 +59,12 @@ export function lastOfEach(calls: readonly Sent[], kindOf: (call: Sent) => strin
 
 /** Shows each call with its reply. */
 export function listCalls(calls: readonly Sent[]): Finding {
-  return { evidence: calls.map((at) => ({ at, sentence: describeCall(at) })) };
+  return { evidence: calls.map((at) => ({ at, sentence: describeCall(withPlainWrite(at)) })) };
+}
+
+/** A store's client may wrap a write in its session's fields, which would hide the key and the value. */
+function withPlainWrite(call: Sent): Sent {
+  if (groupOf(call.to) !== CONFIGURATIONS) return call;
+  const write = findPart(call.value, (part) => Object.hasOwn(Object(part), 'key'));
+  return write === undefined ? call : { ...call, value: write };
 }

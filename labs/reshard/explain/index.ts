@@ -10,6 +10,7 @@ import { groupOf, serversOf } from '../src/names.ts';
 import type { ReshardSeen } from '../src/seen.ts';
 import { isAbout } from '../src/words.ts';
 import { replySays } from './calls.ts';
+import { explainCrash } from './crash.ts';
 import { movedByController, type Design } from './design.ts';
 import { explainShard } from './shard.ts';
 
@@ -17,10 +18,11 @@ import { explainShard } from './shard.ts';
 const RECENT_MS = 5000;
 
 /** Explains a failure in TypeScript, where the record has the results of all queries. */
-export function explainReshard(failed: FailedRun<ReshardSeen>): Iterable<Finding> {
+export function* explainReshard(failed: FailedRun<ReshardSeen>): Iterable<Finding> {
   const configs = observationsOf(failed, 'told').flatMap(({ seen }) => seen.config ?? []);
   const nodes = new Set(failed.facts.map(({ node }) => node));
-  return explainShards(failed, [...nodes], movedByController(configs));
+  yield* explainShards(failed, [...nodes], movedByController(configs));
+  if (isAbout(failed.violation, 'configurations')) yield* explainCrash(failed);
 }
 
 /** Explains a wrong result, a wrong configuration, or a call that doesn't return. */

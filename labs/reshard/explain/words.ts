@@ -4,6 +4,7 @@ const ENGLISH = {
   owners: '{key} is in shard {shard}. Its latest owners: {owners, }.',
   owner: 'group {gid} from configuration {number}',
   'never moved': 'No server or controller has made a call that could move a shard.',
+  crashed: '{node} crashed, and its change made no further calls.',
   rebooted: '{servers, } restarted.',
   'came late':
     'A late {method} reached group {gid}, which had already seen configuration {number} for this shard.',

@@ -34,6 +34,10 @@ const ENGLISH = {
   'snapshot kept/never': '{node} took no snapshot during {writes} writes, with maxLogBytes = {max}',
   'snapshot size/moved shards':
     'Half of the data has moved away from group {gid}, but its snapshot still has {percent}% of its earlier size',
+  'snapshot size/moved shard': [
+    "Group {gid} hasn't deleted shard {shard}, which has moved away with {bytes} bytes of data. Its snapshot had ",
+    '{before} bytes before the move, and has {after} now.',
+  ],
   'speed/Get': "A Get on a shard that wasn't moving took {ms} ms on average, and the limit is {limit} ms.",
   'configurations/none': '{operation} returned nothing, although the first configuration had been stored',
   'configurations/number':

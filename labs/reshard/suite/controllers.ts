@@ -12,6 +12,7 @@ const clients = ['admin', 'c1', 'ctl1', 'ctl2'];
 const RESUME_MS = 2000;
 /** An election that takes longer was unlucky, so the rest of it doesn't count. */
 const ELECTION_MS = 700;
+const LONG_OUTAGE_MS = 8000;
 
 /** Waits until both groups have a leader, and returns how much of that time counts. */
 async function awaitElections(cluster: Cluster): Promise<number> {
@@ -75,6 +76,36 @@ async function race(stage: Stage, headStarts: readonly number[], losesReplies: b
   await load.read();
 }
 
+/** Lets group `gid` join or leave, while group `down` is stopped for `ms`. */
+async function changeDuringOutage(
+  { cluster, admin }: Stage,
+  gid: number,
+  down: number,
+  ms: number,
+): Promise<void> {
+  const next = await admin.toggled(gid);
+  cluster.stop(down);
+  const change = await admin.begin({
+    method: 'changeTo',
+    config: next,
+    isTimed: true,
+  });
+  await cluster.world.sleep(ms);
+  if ('result' in change)
+    cluster.world.fail(broken('configurations/too early', { operation: change.operation, gid: down }));
+  await cluster.start(down);
+  await cluster.end(change, RESUME_MS - (await awaitElections(cluster)));
+  await admin.expect('changeTo', next);
+}
+
+async function waitForGroups(stage: Stage): Promise<void> {
+  await stage.cluster.start(2);
+  await changeDuringOutage(stage, 2, 1, 0);
+  await changeDuringOutage(stage, 1, 2, 2 * QUIET_MS);
+  await stage.cluster.destroy(1);
+  await stage.load.read();
+}
+
 export const groupDown: ShardTest = {
   id: 'group-down',
   title: 'A change waits for a group',
@@ -82,28 +113,16 @@ export const groupDown: ShardTest = {
     'A change needs a group that is down. changeTo must keep trying, and finish within 2 s once the group is back.',
   isTimed: true,
   gids: [1, 2],
-  run: withStore(async ({ cluster, admin, load }) => {
-    await cluster.start(2);
-    for (const [gid, down, ms] of [
-      [2, 1, 0],
-      [1, 2, 2 * QUIET_MS],
-    ] as const) {
-      const next = await admin.toggled(gid);
-      cluster.stop(down);
-      const change = await admin.begin({
-        method: 'changeTo',
-        config: next,
-        isTimed: true,
-      });
-      await cluster.world.sleep(ms);
-      if ('result' in change)
-        cluster.world.fail(broken('configurations/too early', { operation: change.operation, gid: down }));
-      await cluster.start(down);
-      await cluster.end(change, RESUME_MS - (await awaitElections(cluster)));
-      await admin.expect('changeTo', next);
-    }
-    await cluster.destroy(1);
-    await load.read();
+  run: withStore(waitForGroups),
+};
+
+/** Adds outages after which a backoff without a low cap sleeps too long. MIT's lab has none, so Go doesn't run this. */
+export const groupDownForLong: ShardTest = {
+  ...groupDown,
+  run: withStore(async (stage) => {
+    for (const down of [2, 1])
+      await changeDuringOutage(stage, 2, down, stage.world.draw.integer(LONG_OUTAGE_MS, 2 * LONG_OUTAGE_MS));
+    await waitForGroups(stage);
   }),
 };
 

@@ -4,6 +4,7 @@ import { definePart, type Part, type Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../src/cluster.ts';
 import * as controllers from './controllers.ts';
 import { moveWorlds } from './late-controllers.ts';
+import { lateRequests } from './late-requests.ts';
 import * as moves from './moves.ts';
 import type { ShardTest } from './shared/test.ts';
 import * as small from './small.ts';
@@ -64,14 +65,14 @@ export const parts = [
     [moves.lostReply, 2],
     [moves.manyGroups, 3],
     [moves.clerksUnreliable, 2],
-    [small.lateRequests, 2],
+    [lateRequests, 2],
     [small.logSize, 2],
     [moves.snapshotRestart, 2],
     [moves.deletion, 3],
     [worldsOfMoves, 6],
   ]),
   part('B', 'A failed controller', [
-    [controllers.groupDown, 2],
+    [controllers.groupDownForLong, 2],
     [small.nothingToRecover, 1],
     [controllers.recovery, 6],
     [controllers.crashAtEachCall, 6],

@@ -1,18 +1,16 @@
 /* Tests of one idea each, so that a handout's step can end with one. MIT's lab has no counterparts. */
-import { compose, labrpc, slowDirection } from '@lockstep/test-harness/faults';
 import { toggled } from '../src/config.ts';
 import { Controller, MOST_CALLS } from '../src/controller.ts';
 import { upTo } from '../src/names.ts';
 import { Workload } from '../src/workload.ts';
+import { expectDeletion } from './shared/deletion.ts';
 import { askDeposedLeader, MOMENT_MS, stayingKey, writeBehindMove } from './shared/faults.ts';
 import { checkLogs } from './shared/limits.ts';
-import { reboot, withStore, type ShardTest, type Stage } from './shared/test.ts';
+import { EMPTY_SHARDS, reboot, withStore, type ShardTest, type Stage } from './shared/test.ts';
 
 const CONTROLLERS = ['admin', 'c1', 'ctl1', 'ctl2'];
 /** Enough writes for a log that is never trimmed to exceed its limit. */
-const ROUNDS_OF_WRITES = 10;
-/** The delay of a late request. It leaves time for the retries, a second change, and some writes. */
-const LATE_MS = 10_000;
+const ROUNDS_OF_WRITES = 12;
 
 /** Picks a shard, and returns it with its key. */
 function drawShard({ world, load }: Stage): { shard: number; key: string } {
@@ -72,15 +70,16 @@ export const deposedLeader: ShardTest = {
 export const logSize: ShardTest = {
   id: 'log-size',
   title: 'Snapshots keep the log short',
-  about: 'One group takes many writes, and must trim its log. Then it restarts from its snapshots.',
+  about:
+    'One group takes many writes, and must trim its log. Then it restarts from its snapshots. Some shards are empty.',
   gids: [1],
   hasSnapshots: true,
   run: withStore(async ({ cluster, load }) => {
-    for (const _ of upTo(ROUNDS_OF_WRITES)) await load.write();
+    for (const _ of upTo(ROUNDS_OF_WRITES)) await load.write(load.keys.slice(EMPTY_SHARDS));
     await checkLogs(cluster, [1]);
     await cluster.restartGroups(1);
     await load.read();
-  }),
+  }, EMPTY_SHARDS),
 };
 
 export const oneShard: ShardTest = {
@@ -147,40 +146,6 @@ export const writesDuringMove: ShardTest = {
   }),
 };
 
-export const lateRequests: ShardTest = {
-  id: 'late-requests',
-  title: 'Requests that arrive after their move',
-  about:
-    'Two shards move, but each request to a group is delayed, so the controller retries it. One shard moves ' +
-    'back. Then the delayed requests arrive, and must not freeze, install or delete anything.',
-  gids: [1, 2],
-  run: withStore(async ({ cluster, world, admin, load }) => {
-    const shards = world.draw.sample([...load.keys.keys()], 2);
-    const keys = shards.map((shard) => load.keys[shard] ?? '');
-    const [returning = ''] = keys;
-    const leaders = [await cluster.leaderOf(1), await cluster.leaderOf(2)];
-    const slowLinks = leaders.map((leader) => slowDirection(admin.caller.node, leader, LATE_MS));
-    const moved = toggled(await admin.query(), 2, shards);
-    const change = await admin.stopAfter(0, moved);
-    for (let calls = 0; calls < MOST_CALLS && (await admin.delayed(change)) !== undefined; calls++) {
-      world.network.use(compose(labrpc(), ...slowLinks));
-      await admin.allow(1);
-      await world.sleep(MOMENT_MS);
-      world.network.use(labrpc());
-    }
-    await admin.allow(Infinity);
-    await cluster.end(change);
-    await admin.expect('changeTo', moved);
-    const reader = await load.reader(returning);
-    await admin.changeTo(toggled(moved, 2, shards.slice(0, 1)));
-    await load.update(keys);
-    await world.sleep(LATE_MS);
-    await load.update(keys);
-    // This clerk may still ask group 2, where a late install would have brought the shard back.
-    await load.get(reader, returning);
-  }),
-};
-
 export const nothingToRecover: ShardTest = {
   id: 'nothing-to-recover',
   title: 'Nothing to recover',
@@ -208,26 +173,29 @@ export const recoveryCrashes: ShardTest = {
   title: 'The successor crashes too',
   about:
     'A controller crashes during a move. Its successors crash too, each one call later than the last. The change ' +
-    'must still be completed.',
+    'must still be completed, and the old owner must delete the shard.',
   gids: [1, 2],
+  hasSnapshots: true,
   clients: CONTROLLERS,
   run: withStore(async (stage) => {
     const { cluster, load } = stage;
     const { shard, key } = drawShard(stage);
-    const old = await Controller.on(cluster, 'ctl1');
-    const next = toggled(await old.query(), 2, [shard]);
-    await old.allow(0);
-    await old.stopAtMove(await old.propose(next), 0);
-    for (const calls of upTo(MOST_CALLS)) {
+    await expectDeletion(stage, shard, async () => {
+      const old = await Controller.on(cluster, 'ctl1');
+      const next = toggled(await old.query(), 2, [shard]);
+      await old.allow(0);
+      await old.stopAtMove(await old.propose(next), 0);
+      for (const calls of upTo(MOST_CALLS)) {
+        await reboot(cluster, 'ctl1');
+        const successor = new Controller(cluster, 'ctl1');
+        await successor.allow(calls);
+        if ((await successor.delayed(await successor.begin({ method: 'recover' }))) === undefined) break;
+        const write = await load.beginWrite(cluster.caller('c1'), 'put', key);
+        await cluster.allowTime(MOMENT_MS, () => 'result' in write);
+      }
       await reboot(cluster, 'ctl1');
-      const successor = new Controller(cluster, 'ctl1');
-      await successor.allow(calls);
-      if ((await successor.delayed(await successor.begin({ method: 'recover' }))) === undefined) break;
-      const write = await load.beginWrite(cluster.caller('c1'), 'put', key);
-      await cluster.allowTime(MOMENT_MS, () => 'result' in write);
-    }
-    await reboot(cluster, 'ctl1');
-    await (await Controller.on(cluster, 'ctl2')).expect('recover', next);
+      await (await Controller.on(cluster, 'ctl2')).expect('recover', next);
+    });
     await load.update([key]);
     await load.read();
   }),

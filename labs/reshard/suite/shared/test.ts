@@ -20,13 +20,16 @@ export interface ShardTest<Own extends Cluster = Cluster> extends Settings {
   readonly run: (cluster: Own) => Promise<void>;
 }
 
-/** Starts the store with group 1, and writes a key of each shard. Then it runs a script. */
-export function withStore(script: (stage: Stage) => Promise<void>): ShardTest['run'] {
+/** How many shards stay without keys, in a test that restarts from such snapshots. */
+export const EMPTY_SHARDS = 2;
+
+/** Starts the store with group 1, and writes a key of each shard but the first `emptyShards`. Then it runs a script. */
+export function withStore(script: (stage: Stage) => Promise<void>, emptyShards = 0): ShardTest['run'] {
   return async (cluster) => {
     const admin = await Controller.first(cluster);
     const load = new Workload(cluster);
     await cluster.start(1);
-    await load.write();
+    await load.write(load.keys.slice(emptyShards));
     await script({ cluster, world: cluster.world, admin, load });
   };
 }

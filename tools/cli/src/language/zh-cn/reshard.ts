@@ -24,6 +24,8 @@ export const RESHARD: Translation<typeof ENGLISH> = {
   'only the owner serves/down':
     '在配置 {number} 中，{operation} 要由组 {gid} 处理。该组已全部停机，调用却返回了。',
   'snapshot size/moved shards': '组 {gid} 的一半数据已经迁出，但它的快照大小仍是原来的 {percent}%',
+  'snapshot size/moved shard':
+    '分片 {shard} 已带着 {bytes} 字节的数据迁走，但组 {gid} 没有删除它。该组的快照在迁移前是 {before} 字节，现在是 {after} 字节。',
   'speed/Get': '在没有迁移的分片上，一次 Get 平均用了 {ms} ms，上限是 {limit} ms。',
   'configurations/none': '第一个配置已经存好，{operation} 却没有返回任何配置',
   'configurations/number': '{operation} 返回了 {found}，而不是先前的查询已经返回过的配置 {number}。',
