@@ -66,5 +66,5 @@ export function listCalls(calls: readonly Sent[]): Finding {
 function withPlainWrite(call: Sent): Sent {
   if (groupOf(call.to) !== CONFIGURATIONS) return call;
   const write = findPart(call.value, (part) => Object.hasOwn(Object(part), 'key'));
-  return write === undefined ? call : { ...call, value: write };
+  return write === undefined ? call : { ...call, value: write.value };
 }

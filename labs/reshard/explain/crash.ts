@@ -4,7 +4,7 @@ import type { ReshardSeen } from '../src/seen.ts';
 import { listCalls, MOST_CALLS } from './calls.ts';
 import { say } from './words.ts';
 
-/** If the controller of the last change has crashed, shows how far it got. Its successors can know no more than that. */
+/** If the controller of the last change has crashed, shows how far it got. */
 export function explainCrash(failed: FailedRun<ReshardSeen>): Finding[] {
   const change = observationsOf(failed, 'asked').findLast(({ seen }) => seen.request.method === 'changeTo');
   if (change === undefined) return [];
@@ -12,6 +12,8 @@ export function explainCrash(failed: FailedRun<ReshardSeen>): Finding[] {
   // A test restarts a controller's machine as soon as it has crashed it.
   const boot = factsOf(failed, 'boot').find((fact) => fact.node === node && fact.atMs > atMs);
   if (boot === undefined) return [];
-  const calls = factsOf(failed, 'sent').filter((call) => call.node === node && call.atMs < boot.atMs);
+  const calls = factsOf(failed, 'sent').filter(
+    (call) => call.node === node && call.atMs >= atMs && call.atMs <= boot.atMs,
+  );
   return [listCalls(calls.slice(-MOST_CALLS)), { evidence: [noteAt(boot, say('crashed', { node }))] }];
 }

@@ -171,7 +171,7 @@ async function playRounds(
   await checkLogs(cluster, GIDS);
 }
 
-/** Moves all shards away from group 1 and back. In between, it restarts without any, and must not serve its first ones. */
+/** Moves all shards away from group 1 and back. In between, it restarts, and must not serve its first shards. */
 async function restartEmptyGroup({ cluster, world, admin, load }: Stage): Promise<void> {
   const [shards, key] = [[...load.keys.keys()], world.draw.pick(load.keys.slice(EMPTY_SHARDS))];
   const [writer, reader] = [await load.reader(key), await load.reader(key)];
