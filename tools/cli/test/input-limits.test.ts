@@ -128,8 +128,12 @@ describe("a teacher's file", () => {
     ['out/results.json', 512],
     ['grading.lock.json', 64],
   ] as const)('%s is refused if it is larger than %i MiB or nested too deep', async ([name, mib]) => {
-    expect(await refusalWith(name, '', (mib << 20) + 1)).toContain(`is larger than ${mib} MiB`);
-    expect(await refusalWith(name, nested(501))).toContain('is nested more than 500 levels deep');
+    // Without a version, `grade` would refuse the results as somebody else's file.
+    const start = '{"version": "lockstep-results/1", "rest": ';
+    expect(await refusalWith(name, start, (mib << 20) + 1)).toContain(`is larger than ${mib} MiB`);
+    expect(await refusalWith(name, `${start}${nested(501)}}`)).toContain(
+      'is nested more than 500 levels deep',
+    );
   });
 
   test.for(['grading.yaml', 'class/submission_metadata.yml'])(

@@ -10,7 +10,7 @@ function fullFolder(): { failures: string; code: string } {
   const code = join(failures, 'code');
   mkdirSync(code);
   for (let i = 0; i < 40; i++) {
-    writeFileSync(join(code, `${i}.json`), '{}');
+    fail(failures, String(i));
     utimesSync(join(code, `${i}.json`), 1000 + i, 1000 + i);
   }
   return { failures, code };

@@ -55,13 +55,13 @@ test.each([50_000, 300])(
     await expect(redis.set('more', 'x')).rejects.toThrow(OOM);
     expect((await used(redis)) / MIB).toBeCloseTo(1.04, 1);
     expect(await count(redis, 'exists', keys)).toBe(keys.length);
-    await takeBackup(at, clusters.in('full.backup'));
+    await takeBackup(at, clusters.in(`full-${bytes}.backup`));
     await count(redis, 'del', keys.slice(0, keys.length / 5));
     expect(await used(redis)).toBeLessThan(MIB);
     expect(await redis.set('more', 'x')).toBe('OK');
     await stop();
 
-    await restoreBackup(clusters.in('full.backup'), clusters.in(`restored-${bytes}`));
+    await restoreBackup(clusters.in(`full-${bytes}.backup`), clusters.in(`restored-${bytes}`));
     const restored = await clusters.start(`restored-${bytes}`, SMALL);
     expect(await count(restored.redis, 'exists', keys)).toBe(keys.length);
     await restored.stop();
