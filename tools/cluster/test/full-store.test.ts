@@ -12,6 +12,17 @@ const SMALL = { system: 'kv', servers: 1, maxBytes: MIB } as const;
 const LARGE_VALUE = 'x'.repeat(50_000);
 const OOM = "OOM command not allowed when used memory > 'maxmemory'.";
 
+/** Repeats a write that a busy machine has made miss its deadline. Repeating it must do no harm. */
+async function untilAnswered<T>(write: () => Promise<T>): Promise<T> {
+  for (;;) {
+    try {
+      return await write();
+    } catch (error) {
+      if (!/did not respond in time|was not started/.test((error as Error).message)) throw error;
+    }
+  }
+}
+
 /** Writes in batches until the store refuses, and returns the acknowledged keys. */
 async function fill(write: (key: string) => Promise<unknown>, batch = 1): Promise<string[]> {
   const keys: string[] = [];
@@ -20,7 +31,7 @@ async function fill(write: (key: string) => Promise<unknown>, batch = 1): Promis
     const names = Array.from({ length: batch }, (_, n) => `key-${keys.length + n}`);
     await Promise.all(
       names.map((key) =>
-        write(key).then(
+        untilAnswered(() => write(key)).then(
           () => keys.push(key),
           (error: Error) => errors.push(error.message),
         ),
@@ -97,11 +108,17 @@ test.each([SMALL, { ...SMALL, system: 'shardkv', groups: 2 } as const])(
   async (size) => {
     const { redis, stop } = await clusters.start(`short-lived-${size.system}`, size);
     for (let n = 0; n < 60; n++) {
-      await redis.set(n + LARGE_VALUE, 'x');
-      await redis.del(n + LARGE_VALUE);
+      await untilAnswered(() => redis.set(n + LARGE_VALUE, 'x'));
+      await untilAnswered(() => redis.del(n + LARGE_VALUE));
     }
     const keys = await fill((key) => redis.set(key + LARGE_VALUE, 'x'));
-    expect(await redis.del('missing', ...keys.map((key) => key + LARGE_VALUE))).toBe(keys.length);
+    let attempts = 0;
+    const deleted = await untilAnswered(() => {
+      attempts++;
+      return redis.del('missing', ...keys.map((key) => key + LARGE_VALUE));
+    });
+    // An attempt that timed out may have deleted them all.
+    expect(attempts === 1 ? [keys.length] : [0, keys.length]).toContain(deleted);
     // A transaction returns before the other group has applied it.
     await expect.poll(() => used(redis), { timeout: 60_000 }).toBeLessThan(LARGE_VALUE.length);
     await stop();

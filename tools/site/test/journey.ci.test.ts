@@ -48,6 +48,8 @@ test('a stuck student reads the solution after a warning, passes with it, and ge
   await tab.click('History');
   // The newer of these two entries is our solution, which our code for the step's start has replaced.
   await tab.click('Restore', '//li[contains(., "before you continued from ours")][last()]');
+  // The version is read from the database first, and a reload would cancel that.
+  await tab.text('.cm-content', '// my attempt');
   expect(await codeAfterReload(tab)).toBe('// my attempt');
 });
 
