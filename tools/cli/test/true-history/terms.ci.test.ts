@@ -29,6 +29,7 @@ const RARE = {
   1284: 'a student leaves a section',
   1550: "a class's zip has one upload",
   1560: 'a student with a disputed time leaves',
+  7013: 'only an override gives points to work whose extension the platform lacks',
   2039: 'the clocks change after an extension that only Gradescope knows',
   2862: 'a broken upload follows a hold',
   3193: 'punctual code is put back over a late upload',

@@ -244,8 +244,11 @@ export class Settlement {
     const last = policies.toSorted((a, b) => a.dueMs - b.dueMs).at(-1);
     if (last === undefined) return [];
     // A student without work has no time to ask for, even if an override gives them points.
-    const earning = row.labs
-      .filter(({ points, status, hash }) => points > 0 && (status === 'refused' || hash !== undefined))
+    const withWork = row.labs.filter(({ status, hash }) => status === 'refused' || hash !== undefined);
+    // A platform deducts from the total, even if only an override has given it.
+    const isDeducted = last.deductedBy === 'platform' && row.points > 0;
+    const earning = withWork
+      .filter(({ points }) => points > 0 || isDeducted)
       .flatMap((lab) => this.#policyOf(lab) ?? this.#grading.late ?? []);
     const own = earning.map((policy) => this.#ownPolicy(policy));
     const ownIn = (zone: string): LatePolicy[] => earning.map((one) => this.#ownPolicy({ ...one, zone }));
