@@ -3,7 +3,7 @@ import { rolesOf } from '../src/roles.ts';
 import type { ReshardSeen } from '../src/seen.ts';
 import { say } from './words.ts';
 
-/** Recognizes code that doesn't move shards yet: the configuration has changed, but no group has heard of it. */
+/** Recognizes code that doesn't move shards yet: the configuration has changed, but no group has received it. */
 export const unbegun: UnbegunFinder<unknown, ReshardSeen> = ({ nodes }) => {
   let hasChanged = false;
   return {

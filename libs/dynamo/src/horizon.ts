@@ -2,7 +2,7 @@
  * Keeps a store correct when a server starts from an old copy of its disk. The paper and the lab assume that this never
  * happens, so you can skip this file. It follows the node-wide clocks of DottedDB (Gonçalves et al., 2017).
  *
- * An old copy could do harm in two ways. Nobody has to detect the copy to prevent them:
+ * An old copy could do harm in two ways. We prevent both without detecting the copy:
  *
  * - It could reuse a dot. So each boot writes as a new, random actor, and numbers its writes across all keys.
  * - It could bring back a version whose tombstone is gone. So each server keeps a horizon: for each boot, the count up

@@ -128,7 +128,7 @@ describe("a teacher's file", () => {
     ['out/results.json', 512],
     ['grading.lock.json', 64],
   ] as const)('%s is refused if it is larger than %i MiB or nested too deep', async ([name, mib]) => {
-    // Without a version, `grade` would refuse the results as somebody else's file.
+    // Without a version, `grade` would refuse the results as a foreign file.
     const start = '{"version": "lockstep-results/1", "rest": ';
     expect(await refusalWith(name, start, (mib << 20) + 1)).toContain(`is larger than ${mib} MiB`);
     expect(await refusalWith(name, `${start}${nested(501)}}`)).toContain(

@@ -4,7 +4,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { shardsOf, type Config } from '../../src/config.ts';
 import type { Stage } from './test.ts';
 
-/** Whoever tells the test the current configuration. */
+/** The test's source of the current configuration. */
 type Querier = { query(): Promise<Config> };
 
 /** A store in which one shard moves between two groups. `key` is in that shard. */

@@ -58,7 +58,7 @@ function doubtsIn(source: ts.SourceFile): Place[] {
     .map((node) => ({ ...placeOf(node), words: node.text.trim() }));
 }
 
-/** Lists the places that create one of these errors, and those that word a doubt. */
+/** Lists the places that create one of these errors, or that word a doubt. */
 export function findPlaces(errors: readonly string[]): Place[] {
   return globSync(SOURCES, { cwd: ROOT }).flatMap((file) => {
     const text = readFileSync(join(ROOT, file), 'utf8');

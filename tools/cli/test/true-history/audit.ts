@@ -66,7 +66,7 @@ export class Audit {
     return settled;
   }
 
-  /** Notes which upload the grader was given, and returns the one that counts. */
+  /** Records the upload that the grader was given, and returns the upload that counts. */
   #noteUpload(one: Case, now: number): Upload | undefined {
     const { term, assignment, work } = one;
     const workAt = this.#folder.workAt(assignment);

@@ -18,7 +18,7 @@ function isReport(path: string): boolean {
   return hasMark(path, JSON_REPORT) || hasMark(path, JUNIT_REPORT);
 }
 
-/** Throws if a report would replace an input, the other report, or somebody else's file. */
+/** Throws if a report would replace an input, the other report, or a file that we didn't write. */
 export function checkReportFiles(
   { json, junit, force }: ReportFiles,
   inputs: readonly (string | undefined)[],
