@@ -34,6 +34,7 @@ const RARE = {
   2862: 'a broken upload follows a hold',
   3193: 'punctual code is put back over a late upload',
   3278: 'a student returns to the class with a broken upload',
+  9086: 'code without a time is put back over a late upload',
   3650: 'a broken upload follows a reopened attempt',
 };
 

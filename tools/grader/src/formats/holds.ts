@@ -18,6 +18,9 @@ const OWN_LIST = 'Use a CSV file with a column "id", and name it last in the ass
 /** The step for a doubt that names another time than the listed one. */
 export const LIST_THAT_TIME = `If that time counts, list it in a column "handed in". ${OWN_LIST}`;
 
+/** The step for code that was put back, if its first time is unknown. */
+export const LIST_FIRST_TIME = `List the time of its first upload in a column "handed in", or accept the points. ${OWN_LIST}`;
+
 /** The reasons to hold a grade, in the order of the teacher's list. Results store the ids, so never rename one. */
 export const HOLD_REASONS = {
   'internal-error': { title: 'Lockstep failed', advice: 'Grade again.' },

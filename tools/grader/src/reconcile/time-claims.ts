@@ -54,12 +54,14 @@ function ofLists(timing: Timing): PlatformClaim[] {
 }
 
 /** The listed time may be that of an upload that the teacher has discarded. */
-function ofPutBack({ firstHandedInAt, timeMs }: Timing): SourcedTime[] {
-  if (firstHandedInAt === undefined || timeMs === undefined) return [];
-  const firstMs = Date.parse(firstHandedInAt);
+function ofPutBack({ putBack, timeMs }: Timing): SourcedTime[] {
+  if (putBack === undefined || timeMs === undefined) return [];
+  // Work without a time was charged nothing.
+  const { handedInAt = '' } = putBack;
+  const firstMs = handedInAt === '' ? 0 : Date.parse(handedInAt);
   if (timeMs <= firstMs) return [];
   const ranges = [{ fromMs: firstMs, toMs: firstMs }];
-  return [{ kind: 'put back', claim: claim('time', 'earlier', firstHandedInAt), ranges }];
+  return [{ kind: 'put back', claim: claim('time', 'earlier', handedInAt), ranges }];
 }
 
 /** A list's time counts only for the upload that the list saw. A newer one arrived at some time since. */

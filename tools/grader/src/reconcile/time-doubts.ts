@@ -1,6 +1,6 @@
 /* Finds and words the doubts about a submission's time. A doubt holds the grade only if it changes the penalty. */
 import { claim, type Claim } from '../formats/claims.ts';
-import { hold, LIST_THAT_TIME, type Hold } from '../formats/holds.ts';
+import { hold, LIST_FIRST_TIME, LIST_THAT_TIME, type Hold } from '../formats/holds.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import { costAt, endsBeforeDue } from '../time/late.ts';
 import { formatTime, isInUtc } from '../time/moments.ts';
@@ -67,6 +67,12 @@ function describeConflict(conflict: SourcedTime, { timeMs, last }: Timing): Hold
     case 'new files':
       return hold('marked-late', "The files have changed, but their listed time hasn't.", GET_LIST);
     case 'put back': {
+      if (conflict.claim.value === '')
+        return hold(
+          'marked-late',
+          'This code was graded before, but the listed time may be for a later upload.',
+          LIST_FIRST_TIME,
+        );
       const first = formatTime(Date.parse(conflict.claim.value), last.zone);
       const text = `This code was first handed in at ${first}, but its listed time is later.`;
       return hold('marked-late', text, LIST_THAT_TIME);

@@ -19,9 +19,12 @@ export function withSettledWork(row: SubmissionResult, before: SettledWork | und
   return { ...row, settledWork: hasSameCode(row, before) ? before : { ...before, wasReplaced: true } };
 }
 
-/** Returns when the row's code was first handed in, if other code or none has been graded since. */
-export function timeOfPutBack(row: SubmissionResult, settled: SettledWork | undefined): string | undefined {
-  return settled?.wasReplaced === true && hasSameCode(row, settled) ? settled.handedInAt : undefined;
+/** Returns the settled work if the row has its code again, after a grading of other code or none. */
+export function workPutBack(
+  row: SubmissionResult,
+  settled: SettledWork | undefined,
+): SettledWork | undefined {
+  return settled?.wasReplaced === true && hasSameCode(row, settled) ? settled : undefined;
 }
 
 /** The points of a lab's tests after the late penalty. */

@@ -27,7 +27,7 @@ import { keysOfRow } from '../formats/row-names.ts';
 import { isManual, worthOf } from './override-worth.ts';
 import { misfitOverrides, outdatedOverrides, unansweredBy } from './override-doubts.ts';
 import { doubtOnDownload, doubtOnEarlyDownload, doubtsOnBrokenUpload, hasCode } from './download-doubts.ts';
-import { settledWorkOf, timeOfPutBack, withSettledWork } from './settled-work.ts';
+import { settledWorkOf, withSettledWork, workPutBack } from './settled-work.ts';
 import { withMissing } from './missing-work.ts';
 import { doubtsOnDeadline } from '../reconcile/deadline-doubts.ts';
 import { hasUnknownSection } from '../read/lists/sections.ts';
@@ -258,7 +258,7 @@ export class Settlement {
     const timing = {
       ...this.#handin,
       timeMs: this.#time,
-      firstHandedInAt: timeOfPutBack(row, this.#settledWork),
+      putBack: workPutBack(row, this.#settledWork),
       entries,
       own,
       summed,

@@ -20,8 +20,8 @@ export interface Timing extends Pick<
   readonly earlier?: SubmissionResult | undefined;
   /** How far another time zone has moved the platform's times since then. */
   readonly shiftMs?: number;
-  /** When this code was handed in before, in ISO 8601, if it has been put back since. */
-  readonly firstHandedInAt?: string | undefined;
+  /** The earlier work whose code has been put back. */
+  readonly putBack?: SubmissionResult['settledWork'] | undefined;
   /** The upload that the listed time is for. */
   readonly listedUpload?: SubmissionResult['listedUpload'] | undefined;
   /** True if the download marks anybody's work as late. Otherwise the platform may have no due date. */
