@@ -19,12 +19,15 @@ declare global {
 }
 `;
 
+const { prepareStackTrace } = Error;
 /** ts-node compiles a text that is in no file, and checks only that text, not the packages that it imports. */
 const compiler = create({
   project: join(ROOT, 'tsconfig.json'),
   compilerOptions: { rootDir: ROOT, noUnusedLocals: false, noImplicitReturns: false },
   pretty: false,
 });
+// ts-node installs its own source maps. Later test files share this process, and need vitest's for their stacks.
+Object.assign(Error, { prepareStackTrace });
 compiler.compile(NAMES, join(ROOT, 'names.ts'));
 
 /** Returns a sample's type errors. Its imports are resolved as if it were in the file `path`. */
