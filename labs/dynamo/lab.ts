@@ -8,7 +8,7 @@ import { boot } from './src/boot.ts';
 import type { Driver } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import { firstSteps } from './src/first-steps.ts';
-import type { DynamoSeen } from './src/seen.ts';
+import type { DynamoObservation } from './src/seen.ts';
 import { DYNAMO } from './src/words.ts';
 import { costBounds } from './suite/shared/cost-names.ts';
 import { partA } from './suite/a/index.ts';
@@ -18,7 +18,7 @@ import { partD } from './suite/d/index.ts';
 import { searchedScales } from './suite/scale/tests.ts';
 import { searched } from './suite/worlds/tests.ts';
 
-export default defineLab<Driver, Cluster, DynamoSeen>({
+export default defineLab<Driver, Cluster, DynamoObservation>({
   id: 'dynamo',
   title: 'Always writable store',
   entry: 'dynamo.ts',

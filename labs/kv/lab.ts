@@ -10,7 +10,7 @@ import { boot } from './src/boot.ts';
 import type { Driver } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import { firstSteps } from './src/first-steps.ts';
-import type { KvSeen } from './src/seen.ts';
+import type { KvObservation } from './src/seen.ts';
 import type { KvSettings } from './src/settings.ts';
 import { KV } from './src/words.ts';
 import { costBounds } from './suite/shared/cost-names.ts';
@@ -28,7 +28,7 @@ function clientsOf({ settings = {} }: Pick<Test<Cluster>, 'settings'>): number {
   return (settings as KvSettings).clients ?? 1;
 }
 
-export default defineLab<Driver, Cluster, KvSeen>({
+export default defineLab<Driver, Cluster, KvObservation>({
   id: 'kv',
   title: 'Key/value store',
   entry: 'kv.ts',

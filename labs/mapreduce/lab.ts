@@ -10,8 +10,8 @@ import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
 import { firstSteps } from './src/first-steps.ts';
 import { devices } from './src/lab-devices.ts';
-import { withPeeks } from './src/peeks.ts';
-import type { Seen } from './src/seen.ts';
+import { withTraceObservations } from './src/trace-observations.ts';
+import type { MapReduceObservation } from './src/seen.ts';
 import { Watch } from './src/watch.ts';
 import { MAPREDUCE } from './src/words.ts';
 import { partA } from './suite/a/index.ts';
@@ -33,7 +33,7 @@ function watchOf(world: WorldView): Watch {
   return watches.getOrInsertComputed(world, () => new Watch());
 }
 
-export default defineLab<Driver, Cluster, Seen>({
+export default defineLab<Driver, Cluster, MapReduceObservation>({
   id: 'mapreduce',
   title: 'MapReduce',
   entry: 'mapreduce.ts',
@@ -48,7 +48,7 @@ export default defineLab<Driver, Cluster, Seen>({
   searched: [...searchedWorlds, searchedScaleWorlds, searchedScaleJobs],
   common: { budget, devices },
   extraNodes: () => [{ id: COORDINATOR, role: 'coordinator' }],
-  boot: (context) => boot(withPeeks(context)),
+  boot: (context) => boot(withTraceObservations(context)),
   sample: (driver) => driver.sample(),
   judges: (world) => [
     ...judges(world.settings['showsProgress'] === true, world.settings['countsEveryJob'] === true),

@@ -15,7 +15,7 @@ import { boot } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
 import { firstSteps } from './src/first-steps.ts';
-import type { Seen } from './src/seen.ts';
+import type { PrimaryBackupObservation } from './src/seen.ts';
 import { PRIMARY_BACKUP } from './src/words.ts';
 import { partA } from './suite/a/index.ts';
 import { partB } from './suite/b/index.ts';
@@ -33,7 +33,7 @@ function withoutOutputRule(part: Part<Cluster>): Part<Cluster> {
   return { ...part, tests };
 }
 
-export default defineLab<Driver, Cluster, Seen>({
+export default defineLab<Driver, Cluster, PrimaryBackupObservation>({
   id: 'primary-backup',
   title: 'Primary-backup',
   entry: 'primary-backup.ts',

@@ -9,7 +9,7 @@ import { boot, RAFT_SCOPE } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
 import { firstSteps } from './src/first-steps.ts';
-import type { RaftSeen } from './src/seen.ts';
+import type { RaftObservation } from './src/seen.ts';
 import { RAFT } from './src/words.ts';
 import { partA } from './suite/a/index.ts';
 import { partB } from './suite/b/index.ts';
@@ -44,7 +44,7 @@ function complete(part: Part<Cluster>): Part<Cluster> {
   };
 }
 
-export default defineLab<Driver, Cluster, RaftSeen>({
+export default defineLab<Driver, Cluster, RaftObservation>({
   id: 'raft',
   title: 'Raft',
   entry: 'raft.ts',

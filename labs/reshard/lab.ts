@@ -8,8 +8,8 @@ import { boot, Server } from './src/boot.ts';
 import type { Cluster } from './src/cluster.ts';
 import type { Driver } from './src/driver.ts';
 import { CONFIGURATIONS, serversOf } from './src/names.ts';
-import { PlayedCluster } from './src/played-cluster.ts';
-import type { ReshardSeen } from './src/seen.ts';
+import { PlaygroundCluster } from './src/playground-cluster.ts';
+import type { ReshardObservation } from './src/seen.ts';
 import { machinesOf } from './src/settings.ts';
 import { RESHARD } from './src/words.ts';
 import { firstSteps, parts } from './suite/index.ts';
@@ -18,7 +18,7 @@ import { costBounds } from './suite/shared/limits.ts';
 /** A correct implementation needs only a fraction of this budget. */
 const budget: Partial<Budget> = { events: 1_000_000, messages: 300_000, bytes: 100_000_000 };
 
-export default defineLab<Driver, Cluster, ReshardSeen>({
+export default defineLab<Driver, Cluster, ReshardObservation>({
   id: 'reshard',
   title: 'Resharding by a controller',
   entry: 'reshard.ts',
@@ -43,5 +43,5 @@ export default defineLab<Driver, Cluster, ReshardSeen>({
   // The store for configurations is a layer too, but its messages are part of a controller's story.
   traceHints: { picture, unbegun, replicationScopes: ['raft'] },
   explainers: [explainReshard],
-  script: (world) => new PlayedCluster(world),
+  script: (world) => new PlaygroundCluster(world),
 });

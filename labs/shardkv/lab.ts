@@ -9,7 +9,7 @@ import { boot } from './src/boot.ts';
 import type { Driver } from './src/boot.ts';
 import { Cluster } from './src/cluster.ts';
 import { firstSteps } from './src/first-steps.ts';
-import type { ShardSeen } from './src/seen.ts';
+import type { ShardObservation } from './src/seen.ts';
 import { topologyOf } from './src/settings.ts';
 import type { ShardSettings } from './src/settings.ts';
 import { SHARDKV } from './src/words.ts';
@@ -36,7 +36,7 @@ function machinesOf({ settings = {} }: Test<Cluster>): NodeSpec[] {
   ];
 }
 
-export default defineLab<Driver, Cluster, ShardSeen>({
+export default defineLab<Driver, Cluster, ShardObservation>({
   id: 'shardkv',
   title: 'Sharded key/value store',
   entry: 'shardkv.ts',

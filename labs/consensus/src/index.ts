@@ -3,7 +3,7 @@ import { boot } from '@lockstep/lab-raft/boot';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import type { Driver } from '@lockstep/lab-raft/driver';
 import { logExplainers } from '@lockstep/lab-raft/explain';
-import type { RaftSeen } from '@lockstep/lab-raft/seen';
+import type { RaftObservation } from '@lockstep/lab-raft/seen';
 import { defineLab } from '@lockstep/test-harness/suite';
 import type { Lab, Vocabulary } from '@lockstep/test-harness/suite';
 import { partA } from '../suite/a/index.ts';
@@ -37,7 +37,7 @@ export function replicatedLogLab({
   vocabulary,
   keepsLog = false,
   ...algorithm
-}: Algorithm): Lab<Driver, Cluster, RaftSeen> {
+}: Algorithm): Lab<Driver, Cluster, RaftObservation> {
   const parts = [partA, partB, partC, partD, partE];
   // Copy only these fields. The others, such as the lab's position in the course, apply only to Raft.
   const {
@@ -52,7 +52,7 @@ export function replicatedLogLab({
     searched = [],
     neededParts = {},
   } = raft;
-  return defineLab<Driver, Cluster, RaftSeen>({
+  return defineLab<Driver, Cluster, RaftObservation>({
     ...algorithm,
     contract,
     layers,

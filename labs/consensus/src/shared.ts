@@ -3,7 +3,7 @@ import type { Cluster } from '@lockstep/lab-raft/cluster';
 import type { Part, Test } from '@lockstep/test-harness/suite';
 
 /** A test from the Raft lab, with a title and points that suit any algorithm. */
-export interface Shared extends Pick<Test<Cluster>, 'settings' | 'situations' | 'plan'> {
+export interface SharedTest extends Pick<Test<Cluster>, 'settings' | 'situations' | 'plan'> {
   /** Its id in the Raft lab. */
   readonly from: string;
   /** The last segment of its id here. The default is the same as in the Raft lab. */
@@ -22,7 +22,7 @@ const ofRaft = new Map(
 export interface SharedPart {
   readonly id: string;
   readonly title: string;
-  readonly tests: readonly (Shared | Test<Cluster>)[];
+  readonly tests: readonly (SharedTest | Test<Cluster>)[];
 }
 
 /** Instantiates a part for one lab. */

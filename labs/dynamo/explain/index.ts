@@ -11,9 +11,9 @@ import {
   quote,
 } from '@lockstep/test-harness/explain';
 import type { Amount, Explainer, FailedRun, Finding } from '@lockstep/test-harness/explain';
-import type { DynamoSeen } from '../src/seen.ts';
+import type { DynamoObservation } from '../src/seen.ts';
 import { describeEntry } from './disks.ts';
-import type { Entry, Request, Scarce } from './leads.ts';
+import type { Entry, Request, TooFewCopies } from './leads.ts';
 import { lostVersion } from './lost-version.ts';
 import { staleRead } from './stale-read.ts';
 import { staleVersion } from './stale-version.ts';
@@ -53,7 +53,7 @@ function requestCalls(run: FailedRun): Finding[] {
 
 /** Gives an example of a value that is on too many disks, or on too few. */
 function wrongCopies(run: FailedRun): Finding[] {
-  const scarce = leadOf<Scarce>(run, 'scarce');
+  const scarce = leadOf<TooFewCopies>(run, 'scarce');
   const lead = scarce ?? leadOf<Amount>(run, 'amount')?.replicated;
   if (lead === undefined) return [];
   const { values, copies } = lead;
@@ -74,7 +74,7 @@ function wrongCopies(run: FailedRun): Finding[] {
 }
 
 /** This lab's explainers. */
-export const explainers: readonly Explainer<DynamoSeen>[] = [
+export const explainers: readonly Explainer<DynamoObservation>[] = [
   lostVersion,
   staleRead,
   staleVersion,

@@ -13,12 +13,12 @@ export interface Lost extends LostValue {
 }
 
 /** A quiet period has ended. If a server's disk lacks a version, `lost` names it. */
-export interface Unreplicated extends QuietStall {
+export interface ReplicationStall extends QuietStall {
   readonly lost?: Lost;
 }
 
 /** A read returned a version that a client had replaced or removed. */
-export interface Stale extends Lead {
+export interface StaleVersion extends Lead {
   readonly kind: 'stale';
   readonly text: string;
   readonly replaced?: Occurrence;
@@ -38,7 +38,7 @@ export interface Request extends Lead {
 }
 
 /** Some of these values are on fewer disks than `copies`. */
-export interface Scarce extends Lead {
+export interface TooFewCopies extends Lead {
   readonly kind: 'scarce';
   readonly values: readonly { readonly key: string; readonly text: string }[];
   readonly copies: number;

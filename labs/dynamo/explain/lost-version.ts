@@ -26,7 +26,7 @@ import {
 import type { Evidence, FailedRun, Finding, Move, Stamp } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import { describeBoot, describeChange, describeEntry, isDeletion, writesTo, writesWith } from './disks.ts';
-import type { Lost, Unreplicated } from './leads.ts';
+import type { Lost, ReplicationStall } from './leads.ts';
 import { say } from './words.ts';
 import { reusedDot, versionsIn } from './writer.ts';
 
@@ -41,7 +41,7 @@ interface History {
 
 /** Says who stored a missing version, who dropped it, and whether it reached the server that misses it. */
 export function* lostVersion(run: FailedRun): Iterable<Finding> {
-  const lead = leadOf<Lost>(run, 'lost') ?? leadOf<Unreplicated>(run, 'stall')?.lost;
+  const lead = leadOf<Lost>(run, 'lost') ?? leadOf<ReplicationStall>(run, 'stall')?.lost;
   if (lead === undefined) return;
   const value = lead.text;
   const missingOn = lead.missingOn ?? run.violation.node ?? '';

@@ -14,14 +14,14 @@ import {
   noteAt,
   observationsOf,
 } from '@lockstep/test-harness/explain';
-import type { Evidence, FailedRun, Finding, Returned, Stamp } from '@lockstep/test-harness/explain';
+import type { Evidence, FailedRun, Finding, ReturnedFact, Stamp } from '@lockstep/test-harness/explain';
 import { RECENT_MS } from '../judges/convergence.ts';
-import type { DynamoSeen } from '../src/seen.ts';
+import type { DynamoObservation } from '../src/seen.ts';
 import type { Lost } from './leads.ts';
 import { say } from './words.ts';
 
 /** Names the servers that confirmed a write, and those that answered the read which missed it. */
-export function staleRead(run: FailedRun<DynamoSeen>): Finding[] {
+export function staleRead(run: FailedRun<DynamoObservation>): Finding[] {
   const lead = leadOf<Lost>(run, 'lost');
   if (lead?.confirmed === undefined) return [];
   const { key, text: value, confirmed, missingOn = run.violation.node } = lead;
@@ -44,22 +44,22 @@ export function staleRead(run: FailedRun<DynamoSeen>): Finding[] {
 }
 
 /** Returns the replies that a server's code had got by the time of one of its steps. */
-function repliesBefore(run: FailedRun, step: Stamp): Returned[] {
+function repliesBefore(run: FailedRun, step: Stamp): ReturnedFact[] {
   return factsOf(run, 'returned').filter(
     ({ node, atMs, isInTime }) => node === step.node && isInTime && atMs <= step.atMs,
   );
 }
 
-function sendersOf(replies: readonly Returned[]): NodeId[] {
+function sendersOf(replies: readonly ReturnedFact[]): NodeId[] {
   return listNodes(replies.map(({ call }) => call.to));
 }
 
-function describeWrite(step: Stamp, value: string, replies: readonly Returned[]): Evidence {
+function describeWrite(step: Stamp, value: string, replies: readonly ReturnedFact[]): Evidence {
   const values = { node: step.node, value, nodes: sendersOf(replies) };
   return noteAt(step, say(replies.length > 0 ? 'quorum/write' : 'quorum/write alone', values));
 }
 
-function describeRead(step: Stamp, key: string, replies: readonly Returned[]): Evidence {
+function describeRead(step: Stamp, key: string, replies: readonly ReturnedFact[]): Evidence {
   const values = { node: step.node, key, nodes: sendersOf(replies) };
   return noteAt(step, say(replies.length > 0 ? 'quorum/read' : 'quorum/read alone', values));
 }

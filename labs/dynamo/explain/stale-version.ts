@@ -17,7 +17,7 @@ import {
 import type { Evidence, FailedRun, Finding, Move } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import { contentOf, describeBoot, describeChange, describeEntry, isDeletion, writesTo } from './disks.ts';
-import type { Stale } from './leads.ts';
+import type { StaleVersion } from './leads.ts';
 import { say } from './words.ts';
 import { versionsIn } from './writer.ts';
 
@@ -30,7 +30,7 @@ interface EntryHistory {
 
 /** Says who kept a replaced version, and what a server had on disk before it stored that version again. */
 export function staleVersion(run: FailedRun): Finding[] {
-  const lead = leadOf<Stale>(run, 'stale');
+  const lead = leadOf<StaleVersion>(run, 'stale');
   if (lead === undefined) return [];
   const { text: value, replaced } = lead;
   const moves = movesOf(run, value);
@@ -57,7 +57,7 @@ export function staleVersion(run: FailedRun): Finding[] {
 }
 
 /** True if a server stored the version although it knew of the replacement. */
-function isRevival({ node, atMs, isDrop }: Move, moves: readonly Move[], lead: Stale): boolean {
+function isRevival({ node, atMs, isDrop }: Move, moves: readonly Move[], lead: StaleVersion): boolean {
   if (isDrop) return false;
   const { replaced } = lead;
   const hasServedReplacement = node === replaced?.node && atMs > replaced.atMs;
@@ -65,14 +65,19 @@ function isRevival({ node, atMs, isDrop }: Move, moves: readonly Move[], lead: S
 }
 
 /** True if a server dropped the version between its replacement and `untilMs`. */
-function hasDropped(node: NodeId, moves: readonly Move[], { replaced }: Stale, untilMs: number): boolean {
+function hasDropped(
+  node: NodeId,
+  moves: readonly Move[],
+  { replaced }: StaleVersion,
+  untilMs: number,
+): boolean {
   const fromMs = replaced?.atMs ?? 0;
   return moves.some(
     (move) => move.node === node && move.isDrop && move.atMs >= fromMs && move.atMs <= untilMs,
   );
 }
 
-function describeReplacement({ text: value, replaced }: Stale): Evidence | undefined {
+function describeReplacement({ text: value, replaced }: StaleVersion): Evidence | undefined {
   if (replaced?.node === undefined) return undefined;
   const { node, atMs } = replaced;
   return noteAt({ node, atMs }, say('was replaced', { value, node }));

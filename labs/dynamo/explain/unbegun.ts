@@ -1,10 +1,10 @@
-import type { UnbegunFinder } from '@lockstep/test-harness/explain';
-import type { DynamoSeen } from '../src/seen.ts';
+import type { UnstartedWorkFinder } from '@lockstep/test-harness/explain';
+import type { DynamoObservation } from '../src/seen.ts';
 import { say } from './words.ts';
 
 /** Recognizes a store that confirms writes, but doesn't use its disk yet. */
-export const unbegun: UnbegunFinder<unknown, DynamoSeen> = () => {
-  const kinds = new Set<DynamoSeen['kind']>();
+export const unbegun: UnstartedWorkFinder<unknown, DynamoObservation> = () => {
+  const kinds = new Set<DynamoObservation['kind']>();
   return {
     observe({ kind }) {
       kinds.add(kind);

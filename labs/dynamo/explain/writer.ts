@@ -5,7 +5,7 @@
  * servers take v2 for a version that they already have, and discard it.
  */
 import { contains, detailOf, factsOf, restartOf } from '@lockstep/test-harness/explain';
-import type { Evidence, FailedRun, Finding, Sent, Wrote } from '@lockstep/test-harness/explain';
+import type { Evidence, FailedRun, Finding, SentFact, DiskWriteFact } from '@lockstep/test-harness/explain';
 import { describeBoot } from './disks.ts';
 import type { Lost } from './leads.ts';
 import { say } from './words.ts';
@@ -26,7 +26,7 @@ interface Version {
 /** A version, with the write that stored it. */
 interface StoredVersion extends Version {
   readonly entryName: string;
-  readonly write: Wrote;
+  readonly write: DiskWriteFact;
 }
 
 /** Finds the versions in a disk entry of any design. */
@@ -87,7 +87,12 @@ function hasSameDot(a: StoredVersion, b: StoredVersion): boolean {
   return a.write.node === b.write.node && a.entryName === b.entryName && a.label === b.label;
 }
 
-function describeReuse(run: FailedRun, first: StoredVersion, second: StoredVersion, leak?: Sent): Finding {
+function describeReuse(
+  run: FailedRun,
+  first: StoredVersion,
+  second: StoredVersion,
+  leak?: SentFact,
+): Finding {
   const { node } = first.write;
   const restart = restartOf(run, node, first.write.atMs, second.write.atMs);
   return {

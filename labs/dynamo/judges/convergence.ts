@@ -1,7 +1,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { Judge, Violation } from '@lockstep/test-harness/suite';
 import { showData } from '../src/seen.ts';
-import type { DynamoSeen } from '../src/seen.ts';
+import type { DynamoObservation } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
 import type { History } from './history.ts';
 
@@ -9,7 +9,7 @@ import type { History } from './history.ts';
 export const RECENT_MS = 1_000;
 
 /** Some time after the last fault and the last write, all replicas must have converged (Dynamo §4.7). */
-export function convergence(history: History): Judge<DynamoSeen> {
+export function convergence(history: History): Judge<DynamoObservation> {
   const first = new Map<
     string,
     {

@@ -1,5 +1,5 @@
 import type { Judge, Moment, Sentence, Violation } from '@lockstep/test-harness/suite';
-import type { DynamoSeen, ReadData, Updating } from '../src/seen.ts';
+import type { DynamoObservation, ReadData, Updating } from '../src/seen.ts';
 import { broken, say, withHints, type Property } from '../src/words.ts';
 
 /** An update that a client has requested. `began` and `ended` count observations. */
@@ -27,7 +27,7 @@ function against(changes: readonly Change[]): Pick<Violation, 'events'> {
 }
 
 /** Creates the judges for keys that merge automatically (CRDTs; Shapiro et al., 2011). */
-export function dataTypes(isUp: (node: string) => boolean): readonly Judge<DynamoSeen>[] {
+export function dataTypes(isUp: (node: string) => boolean): readonly Judge<DynamoObservation>[] {
   return [
     onData('counter', (seen, changes, place) => counted(seen, changes, place, isUp)),
     onData('set', (seen, changes, place) => present(seen, changes, place) ?? absent(seen, changes, place)),
@@ -156,7 +156,7 @@ function isKnownTo(earlier: Change, later: Change): boolean {
 function onData(
   property: Property,
   check: (read: ReadData, changes: readonly Change[], place: Place) => Violation | undefined,
-): Judge<DynamoSeen> {
+): Judge<DynamoObservation> {
   const changes = new Map<string, Change>();
   let settled = 0;
   let moment = 0;

@@ -1,5 +1,5 @@
 import type { Moment, Violation } from '@lockstep/test-harness/suite';
-import type { DynamoSeen, Writing } from '../src/seen.ts';
+import type { DynamoObservation, Writing } from '../src/seen.ts';
 import { lengthOf } from '../src/values.ts';
 import { say, withHints } from '../src/words.ts';
 
@@ -51,7 +51,7 @@ export class History {
   }
 
   /** Records an observation. Recording it again has no effect, because several judges share one history. */
-  add(seen: DynamoSeen, { node, atMs }: Asked): void {
+  add(seen: DynamoObservation, { node, atMs }: Asked): void {
     const confirmed = seen.kind === 'written' ? this.#entries.get(seen.id) : undefined;
     if (confirmed !== undefined) this.#of(confirmed.write.key).confirmed.set(confirmed, atMs);
     if (seen.kind !== 'writing' || this.#entries.has(seen.id)) return;

@@ -1,6 +1,6 @@
 import type { Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
 import type { DynamoSettings } from '../src/boot.ts';
-import type { DynamoSeen, Read } from '../src/seen.ts';
+import type { DynamoObservation, Read } from '../src/seen.ts';
 import { broken, type Property } from '../src/words.ts';
 import { CONTEXT_BYTES } from '../suite/shared/limits.ts';
 import { convergence } from './convergence.ts';
@@ -10,7 +10,7 @@ import { quorums } from './quorums.ts';
 import { unseenInserts } from './unseen-inserts.ts';
 
 /** Creates the judges for one run. */
-export function judges(world: WorldView): readonly Judge<DynamoSeen>[] {
+export function judges(world: WorldView): readonly Judge<DynamoObservation>[] {
   const { tracesCausality = false, quorum = 1 }: DynamoSettings = world.settings;
   const history = new History(quorum);
   return [
@@ -26,7 +26,7 @@ export function judges(world: WorldView): readonly Judge<DynamoSeen>[] {
 }
 
 /** A read returns only values that were written to that key. */
-function integrity(history: History): Judge<DynamoSeen> {
+function integrity(history: History): Judge<DynamoObservation> {
   return onReads('integrity', history, ({ key, values }, node) => {
     const value = values.find((one) => !history.hasAsked(key, one));
     return value === undefined ? undefined : broken('integrity/foreign', { node, value, key });
@@ -34,7 +34,7 @@ function integrity(history: History): Judge<DynamoSeen> {
 }
 
 /** A read returns several versions only if they are concurrent (Dynamo §4.4). */
-function needlessConflicts(history: History): Judge<DynamoSeen> {
+function needlessConflicts(history: History): Judge<DynamoObservation> {
   return onReads('causality', history, ({ key, values }, node) => {
     const twice = values.find((value, i) => values.indexOf(value) < i);
     if (twice !== undefined) return broken('causality/twice', { node, value: twice, key });
@@ -53,7 +53,7 @@ function needlessConflicts(history: History): Judge<DynamoSeen> {
 }
 
 /** A context may grow with the number of servers, but not with clients or writes (Preguiça et al., 2010). */
-function boundedContexts(history: History, servers: number): Judge<DynamoSeen> {
+function boundedContexts(history: History, servers: number): Judge<DynamoObservation> {
   return onReads('size of metadata', history, ({ key, values: [value], contextBytes: bytes }, node) => {
     if (bytes <= CONTEXT_BYTES * servers) return undefined;
     const facts = value === undefined ? {} : ({ lead: { kind: 'entry', text: textOf(value) } } as const);
@@ -62,7 +62,7 @@ function boundedContexts(history: History, servers: number): Judge<DynamoSeen> {
 }
 
 /** Once the replicas have converged, a version that a confirmed write replaced or removed must stay gone. */
-function removal(history: History): Judge<DynamoSeen> {
+function removal(history: History): Judge<DynamoObservation> {
   return onReads('no resurrection', history, ({ key, values, settled }, node) => {
     if (settled === undefined) return undefined;
     for (const value of values) {
@@ -87,7 +87,7 @@ function removal(history: History): Judge<DynamoSeen> {
 }
 
 /** A confirmed write must survive, unless a client that had seen it replaced it. */
-function durability(history: History): Judge<DynamoSeen> {
+function durability(history: History): Judge<DynamoObservation> {
   return onReads('durability', history, ({ key, values, settled }, node) => {
     if (settled === undefined) return undefined;
     const value = history.lost(key, values);
@@ -106,10 +106,10 @@ function onReads(
   property: Property,
   history: History,
   check: (read: Read, node: string) => Violation | undefined,
-): Judge<DynamoSeen> {
+): Judge<DynamoObservation> {
   return {
     property,
-    observe(seen: DynamoSeen, moment: Moment): Violation | undefined {
+    observe(seen: DynamoObservation, moment: Moment): Violation | undefined {
       const { node = '' } = moment;
       history.add(seen, moment);
       return seen.kind === 'read' ? check(seen, node) : undefined;

@@ -1,5 +1,5 @@
 import type { Judge, Mark, WorldView } from '@lockstep/test-harness/suite';
-import type { DynamoSeen } from '../src/seen.ts';
+import type { DynamoObservation } from '../src/seen.ts';
 import { broken, say, withHints, type Property } from '../src/words.ts';
 
 /** A request that waited this long, in ms, probably ran into a limit on its retries. */
@@ -19,7 +19,7 @@ interface Request {
  * A server may answer only after a quorum has responded or has stored the write (Dynamo §4.5). The judge doesn't know
  * the protocol, so it counts every server that could have received the request and replied.
  */
-export function quorums(world: WorldView, usualQuorum: number): Judge<DynamoSeen> {
+export function quorums(world: WorldView, usualQuorum: number): Judge<DynamoObservation> {
   const causality = world.causality();
   const pending = new Map<string, Request>();
   return {
@@ -57,12 +57,12 @@ export function quorums(world: WorldView, usualQuorum: number): Judge<DynamoSeen
   };
 }
 
-function mayDoNothing(seen: DynamoSeen): boolean {
+function mayDoNothing(seen: DynamoObservation): boolean {
   if (seen.kind === 'writing') return seen.isRemoval && seen.seen.length === 0;
   return seen.kind === 'updating' && seen.update.kind === 'add' && seen.update.amount === 0;
 }
 
-function addsData(seen: DynamoSeen): boolean {
+function addsData(seen: DynamoObservation): boolean {
   if (seen.kind === 'writing') return !seen.isRemoval;
   return seen.kind === 'updating' && seen.update.kind !== 'erase';
 }

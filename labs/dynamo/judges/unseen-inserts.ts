@@ -1,5 +1,5 @@
 import type { Judge, Mark, Moment, WorldView } from '@lockstep/test-harness/suite';
-import type { DynamoSeen } from '../src/seen.ts';
+import type { DynamoObservation } from '../src/seen.ts';
 import { broken, type Property } from '../src/words.ts';
 
 /** An insert or an erase. */
@@ -11,7 +11,7 @@ interface Change extends Pick<Moment, 'node' | 'atMs'> {
 }
 
 /** An erase cancels only the inserts that its server has seen, so a concurrent insert survives. */
-export function unseenInserts(world: WorldView): Judge<DynamoSeen> {
+export function unseenInserts(world: WorldView): Judge<DynamoObservation> {
   const causality = world.causality();
   /** The inserts that weren't visible to any confirmed erase. */
   const inserts = new Map<string, Change>();

@@ -1,13 +1,22 @@
 import type { NodeId } from '@lockstep/api';
-import { few, inGrid, label, lastOf, onOval, TOKEN_STEP, wires } from '@lockstep/test-harness/explain';
-import type { Chip, Offer, Painter, Piece, Point, Row, Scene, Text } from '@lockstep/test-harness/explain';
+import { pickNodes, inGrid, label, lastOf, onOval, TOKEN_STEP, wires } from '@lockstep/test-harness/explain';
+import type {
+  Chip,
+  ActionButton,
+  Painter,
+  Piece,
+  Point,
+  Row,
+  Scene,
+  Text,
+} from '@lockstep/test-harness/explain';
 import { itemsOf } from '../src/cart.ts';
-import type { DynamoSeen } from '../src/seen.ts';
+import type { DynamoObservation } from '../src/seen.ts';
 import { nameOf, Replicas, type Version } from './replicas.ts';
 import { say } from './words.ts';
 
 const WIDTH = 480;
-const MOST_SERVERS = 14;
+const MAX_SERVERS = 14;
 /** The key and the items of the playground. */
 const CART = 'cart';
 const ITEMS = ['book', 'lamp'];
@@ -16,9 +25,9 @@ const ITEMS = ['book', 'lamp'];
  * Draws the servers, each with its versions of one key. Every design hashes in its own way, so their places say nothing
  * about the hash ring.
  */
-export function picture(scene: Scene): Painter<DynamoSeen> {
+export function picture(scene: Scene): Painter<DynamoObservation> {
   const replicas = new Replicas(scene);
-  const servers = few(scene, scene.servers, MOST_SERVERS);
+  const servers = pickNodes(scene, scene.servers, MAX_SERVERS);
   const isSmall = servers.length <= 3;
   const radius = isSmall ? 118 : 150;
   const ring = { x: WIDTH / 2, y: isSmall ? 262 : 205, across: radius, down: radius };
@@ -125,10 +134,10 @@ function beside(node: NodeId, [chip, ...more]: readonly Chip[], { x, y }: Point,
   return [{ ...chip, sub, kind: 'token', id: `version ${node}`, ...place, width: 56 }];
 }
 
-function offersOf(node: NodeId, versions: readonly Version[]): Offer[] {
+function offersOf(node: NodeId, versions: readonly Version[]): ActionButton[] {
   const present = new Set(versions.flatMap(({ id }) => itemsOf(id) ?? []));
   return [
-    ...ITEMS.map((item): Offer =>
+    ...ITEMS.map((item): ActionButton =>
       present.has(item)
         ? {
             label: say('take out', { item }),

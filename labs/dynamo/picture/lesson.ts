@@ -1,12 +1,12 @@
 import type { NodeId } from '@lockstep/api';
 import { inGrid, wires } from '@lockstep/test-harness/explain';
-import type { Chip, Loose, Painter, Piece, Scene } from '@lockstep/test-harness/explain';
+import type { Chip, UnplacedChip, Painter, Piece, Scene } from '@lockstep/test-harness/explain';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import lab from '../lab.ts';
-import type { Driver, Look } from '../src/boot.ts';
+import type { Driver, ClientRead } from '../src/boot.ts';
 import { cartOf, itemsOf } from '../src/cart.ts';
 import { Cluster } from '../src/cluster.ts';
-import type { DynamoSeen } from '../src/seen.ts';
+import type { DynamoObservation } from '../src/seen.ts';
 import { nameOf, Replicas } from './replicas.ts';
 
 const key = 'cart';
@@ -23,7 +23,7 @@ function unionOf(values: readonly string[]): string[] {
 
 /** Gives each server one shopper, who changes the cart as they last saw it. */
 class Shop extends Cluster {
-  readonly #looks = new Map<NodeId, Look>();
+  readonly #looks = new Map<NodeId, ClientRead>();
   #writes = 0;
 
   async open(server: NodeId): Promise<void> {
@@ -39,7 +39,7 @@ class Shop extends Cluster {
 }
 
 /** Draws three servers with their versions of the cart, and what two devices show. */
-function picture(scene: Scene): Painter<DynamoSeen> {
+function picture(scene: Scene): Painter<DynamoObservation> {
   const replicas = new Replicas(scene);
   const screens = new Map<NodeId, Chip>();
   const added = new Map<NodeId, readonly string[]>();
@@ -71,7 +71,7 @@ function picture(scene: Scene): Painter<DynamoSeen> {
       ...PLACES.flatMap(({ x, y, top, device }, i): Piece[] => {
         const node = scene.servers[i] ?? '';
         const held = replicas.heldBy(node);
-        const versions = held.map(({ id }, place): Loose => ({
+        const versions = held.map(({ id }, place): UnplacedChip => ({
           id: `version ${node} ${place}`,
           text: nameOf(id),
           tone: held.length > 1 ? 'warn' : 'good',

@@ -1,8 +1,8 @@
 import type { NodeId } from '@lockstep/api';
 import { brief, findPart } from '@lockstep/test-harness/explain';
-import type { Fact, Scene, Text, Wrote } from '@lockstep/test-harness/explain';
+import type { Fact, Scene, Text, DiskWriteFact } from '@lockstep/test-harness/explain';
 import { itemsOf } from '../src/cart.ts';
-import { showData, type DynamoSeen, type Read, type Writing } from '../src/seen.ts';
+import { showData, type DynamoObservation, type Read, type Writing } from '../src/seen.ts';
 import { say } from './words.ts';
 
 /** Every value of a test starts with an id in angle brackets. */
@@ -51,7 +51,7 @@ export class Replicas {
   }
 
   /** Returns true if the state may have changed. */
-  see(fact: Fact<DynamoSeen>): boolean {
+  see(fact: Fact<DynamoObservation>): boolean {
     if (fact.kind === 'wrote') return fact.lostMs === undefined && this.#store(fact);
     if (fact.kind !== 'seen' || !('key' in fact.seen)) return false;
     const { node, seen } = fact;
@@ -112,7 +112,7 @@ export class Replicas {
     this.answers.getOrInsert(node, new Map()).set(key, text);
   }
 
-  #store({ node, entries }: Wrote): boolean {
+  #store({ node, entries }: DiskWriteFact): boolean {
     const disk = this.#disks.getOrInsertComputed(node, () => new Map());
     const before = this.#scene.isPlayed ? this.heldBy(node) : [];
     let hasChanged = false;

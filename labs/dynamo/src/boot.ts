@@ -14,17 +14,17 @@ import {
   inspector,
   refused,
   TRACE,
-  whenMade,
+  withFactoryResult,
 } from '@lockstep/test-harness/services';
 import { shownKey } from '@lockstep/test-harness/suite';
 import type { BootContext, Sentence } from '@lockstep/test-harness/suite';
 import { showData } from './seen.ts';
-import type { DynamoSeen, Updating, Writing } from './seen.ts';
+import type { DynamoObservation, Updating, Writing } from './seen.ts';
 import { idOf, shortKey, valueOf } from './values.ts';
 import { say } from './words.ts';
 
 /** The result of a client's read. The client passes its context to a later write. */
-export interface Look {
+export interface ClientRead {
   readonly values: readonly string[];
   readonly context: Value;
 }
@@ -34,7 +34,7 @@ export interface Write {
   readonly key: string;
   readonly id: string;
   readonly isRemoval: boolean;
-  readonly look?: Look | undefined;
+  readonly look?: ClientRead | undefined;
 }
 
 /** The settings of a test; see `Test.settings`. */
@@ -47,13 +47,13 @@ export interface DynamoSettings extends DynamoOptions {
 
 /** The lab's handle on one boot of a server. Clients' requests arrive here. */
 export class Driver extends ClientMachine {
-  readonly #context: BootContext<DynamoSeen>;
+  readonly #context: BootContext<DynamoObservation>;
   readonly #store: Dynamo;
   #asked = 0;
   /** Shows the store's `inspect()` on the page of a run. */
   readonly sample: () => void;
 
-  constructor(context: BootContext<DynamoSeen>, store: Dynamo) {
+  constructor(context: BootContext<DynamoObservation>, store: Dynamo) {
     super(context.host.clock);
     this.#context = context;
     this.#store = store;
@@ -61,7 +61,7 @@ export class Driver extends ClientMachine {
   }
 
   /** Reads a key's versions. `settled` is set if the replicas must have converged by now. */
-  read(key: string, settled?: number): Promise<Look> {
+  read(key: string, settled?: number): Promise<ClientRead> {
     return this.#ask(String(call('get', key)), async () => {
       const request = this.#reading(key);
       const given: unknown = await this.#store.get(key);
@@ -98,13 +98,13 @@ export class Driver extends ClientMachine {
    * Reads a key whose values aren't unique. The read isn't reported to the judges, because they can't tell the
    * versions apart.
    */
-  async readText(key: string): Promise<Look> {
+  async readText(key: string): Promise<ClientRead> {
     const given: unknown = await this.#ask(call('get', key), () => this.#store.get(key));
     return readVersions(this.#context.copy(given, 'what get() gave'));
   }
 
   /** Writes a value that isn't unique, or removes the key if `text` is undefined. See {@link readText}. */
-  writeText(key: string, text: string | undefined, look?: Look): Promise<void> {
+  writeText(key: string, text: string | undefined, look?: ClientRead): Promise<void> {
     const context = this.#context.copy(look?.context, 'a context');
     if (text === undefined) return this.#ask(call('remove', key), () => this.#store.remove(key, context));
     return this.#ask(call('put', key, JSON.stringify(text)), () => this.#store.put(key, text, context));
@@ -201,11 +201,11 @@ export class Driver extends ClientMachine {
 }
 
 /** Starts the implementation on one server. The server counts as booting until the factory's promise resolves. */
-export function boot(context: BootContext<DynamoSeen>): Driver | Promise<Driver> {
+export function boot(context: BootContext<DynamoObservation>): Driver | Promise<Driver> {
   const { host, servers } = context;
   const peers = servers.filter((id) => id !== host.id);
   const made = readFactory(context.exports)(host, Object.freeze(peers), optionsOf(context.settings));
-  return whenMade(made, (store) => new Driver(context, readStore(store)));
+  return withFactoryResult(made, (store) => new Driver(context, readStore(store)));
 }
 
 function optionsOf({ members, copies, quorum }: DynamoSettings): DynamoOptions {
@@ -241,8 +241,8 @@ function show(values: readonly string[]): string | Sentence {
   return values.map((value) => value.replace(/\.+$/, '')).join(' | ') || say('nothing', {});
 }
 
-function readVersions(given: unknown): Look {
-  const { values, context } = membersOf<Look>(given);
+function readVersions(given: unknown): ClientRead {
+  const { values, context } = membersOf<ClientRead>(given);
   if (Array.isArray(values) && values.every((value) => typeof value === 'string')) return { values, context };
   throw refused('get() must return an object whose `values` is an array of strings');
 }

@@ -3,29 +3,29 @@ import type { DynamoData, DynamoUpdate, NodeId } from '@lockstep/api';
 import { promptDisk, labrpc } from '@lockstep/test-harness/faults';
 import { ClientTasks, cut, ServerCluster, type QuietOptions } from '@lockstep/test-harness/services';
 import { EXCUSED, Interrupted } from '@lockstep/test-harness/suite';
-import type { ScriptWorld, Undone, Violation } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, PendingWork, Violation } from '@lockstep/test-harness/suite';
 import { Driver } from './boot.ts';
-import type { DynamoSettings, Look, Write } from './boot.ts';
+import type { DynamoSettings, ClientRead, Write } from './boot.ts';
 import { cartOf, itemsOf } from './cart.ts';
 import type { Change } from './changes.ts';
-import { Duties } from './duties.ts';
+import { PendingWorkTracker } from './duties.ts';
 import { withLength } from './values.ts';
 import { broken, say, withHints } from './words.ts';
 
 /** How long the script waits for an answer, and how often it checks. Both are in ms. */
-export interface Patience {
+export interface WaitLimits {
   readonly withinMs: number;
   readonly everyMs: number;
 }
 
 /** The contract's limit. */
-export const PROMPT: Patience = { withinMs: ANSWER_MS, everyMs: 2 };
+export const CONTRACT_WAIT: WaitLimits = { withinMs: ANSWER_MS, everyMs: 2 };
 
 /** Lets a test's script drive the servers and their clients. The judges check correctness; this class doesn't. */
 export class Cluster extends ServerCluster<Driver> {
   servers: readonly NodeId[];
   /** The limit applies to requests that start from now on. */
-  patience = PROMPT;
+  patience = CONTRACT_WAIT;
   /** The clients' tasks. Each runs on the server that its client talks to. */
   readonly tasks: ClientTasks<Driver, Driver>;
   /** The calls to `setMembers` so far. */
@@ -34,7 +34,7 @@ export class Cluster extends ServerCluster<Driver> {
   #inReach: { readonly servers: readonly NodeId[]; readonly since: number } | undefined;
   readonly #answers = new Map<NodeId, number>();
   readonly #valueBytes: number;
-  readonly #duties: Duties;
+  readonly #duties: PendingWorkTracker;
   #writes = 0;
   #settled = 0;
   #faults = 0;
@@ -45,16 +45,16 @@ export class Cluster extends ServerCluster<Driver> {
     this.servers = world.servers;
     const { valueBytes = 0 }: DynamoSettings = world.settings;
     this.#valueBytes = valueBytes;
-    this.#duties = new Duties(world);
+    this.#duties = new PendingWorkTracker(world);
   }
 
   /** Reads a key. Returns `undefined` if the server is down, or crashes before it answers. */
-  read(server: NodeId, key: string, settled?: number): Promise<Look | undefined> {
+  read(server: NodeId, key: string, settled?: number): Promise<ClientRead | undefined> {
     return this.#ask(server, 'get', key, (driver) => driver.read(key, settled));
   }
 
   /** Writes a new value that replaces the versions in `look`. With `bytes`, the value has at least that length. */
-  async put(server: NodeId, key: string, look?: Look, bytes = 0): Promise<void> {
+  async put(server: NodeId, key: string, look?: ClientRead, bytes = 0): Promise<void> {
     const id = withLength(this.#name('v'), bytes).padEnd(this.#valueBytes, '.');
     await this.#ask(server, 'put', key, (driver) =>
       this.#write(server, driver, { key, id, isRemoval: false, look }),
@@ -62,7 +62,7 @@ export class Cluster extends ServerCluster<Driver> {
   }
 
   /** Removes the versions in `look`. */
-  async remove(server: NodeId, key: string, look: Look | undefined): Promise<void> {
+  async remove(server: NodeId, key: string, look: ClientRead | undefined): Promise<void> {
     if (look === undefined) return;
     const id = this.#name('r');
     await this.#ask(server, 'remove', key, (driver) =>
@@ -117,12 +117,12 @@ export class Cluster extends ServerCluster<Driver> {
   }
 
   /** Reads a key whose values aren't unique. The script must check the result itself. */
-  readText(server: NodeId, key: string): Promise<Look | undefined> {
+  readText(server: NodeId, key: string): Promise<ClientRead | undefined> {
     return this.#ask(server, 'get', key, (driver) => driver.readText(key));
   }
 
   /** Writes a value that isn't unique, or removes the versions in `look` if `text` is undefined. */
-  async writeText(server: NodeId, key: string, text: string | undefined, look?: Look): Promise<void> {
+  async writeText(server: NodeId, key: string, text: string | undefined, look?: ClientRead): Promise<void> {
     this.#duties.replacing(look?.values);
     await this.#ask(server, text === undefined ? 'remove' : 'put', key, (driver) =>
       driver.writeText(key, text, look),
@@ -249,12 +249,12 @@ export class Cluster extends ServerCluster<Driver> {
     return this.#stayQuiet(FORGET_MS, () => this.#duties.leftover(this.servers, bytes));
   }
 
-  #stayQuiet(withinMs: number, undone: () => Undone | undefined): Promise<void> {
+  #stayQuiet(withinMs: number, undone: () => PendingWork | undefined): Promise<void> {
     return this.world.uncut(() => this.world.quiet({ without: [], withinMs, undone }));
   }
 
   /** @param sinceMs the start of the period. A write that was still waiting then has a later deadline. */
-  protected override undone(present: readonly NodeId[], sinceMs = Infinity): Undone | undefined {
+  protected override undone(present: readonly NodeId[], sinceMs = Infinity): PendingWork | undefined {
     return this.#duties.missingCopy(present, sinceMs);
   }
 

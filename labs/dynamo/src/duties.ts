@@ -3,7 +3,7 @@
  * values, we find them on no disk and demand nothing here. The reads and the disk budgets still judge that design.
  */
 import type { NodeId } from '@lockstep/api';
-import type { ScriptWorld, Undone } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, PendingWork } from '@lockstep/test-harness/suite';
 import type { DynamoSettings, Write } from './boot.ts';
 import type { Change } from './changes.ts';
 import { Disks } from './disks.ts';
@@ -25,7 +25,7 @@ interface Version {
 type Announcement = Pick<Change, 'node' | 'members' | 'change'>;
 
 /** Follows the clients' writes and the membership, and finds the work that they have left for the servers. */
-export class Duties {
+export class PendingWorkTracker {
   readonly #world: ScriptWorld;
   readonly #disks: Disks;
   readonly #settings: DynamoSettings;
@@ -75,7 +75,7 @@ export class Duties {
   }
 
   /** Each value that was confirmed by `sinceMs` must reach the servers that it belongs on. */
-  missingCopy(present: readonly NodeId[], sinceMs: number): Undone | undefined {
+  missingCopy(present: readonly NodeId[], sinceMs: number): PendingWork | undefined {
     const { members, copies, quorum = 1 } = this.#settings;
     const hasDefaults = members === undefined && copies === undefined && quorum === 1;
     const isLocal = hasDefaults && this.#highestChange === 0;
@@ -94,7 +94,7 @@ export class Duties {
   }
 
   /** Once the replicas have converged, hints and replaced values must go. They may wait for an absent server. */
-  extraCopy(present: readonly NodeId[]): Undone | undefined {
+  extraCopy(present: readonly NodeId[]): PendingWork | undefined {
     const staying = this.#world.servers.filter((server) => !this.#hasLeft(server));
     if (!this.#hasAllMembers(present) || staying.some((server) => !present.includes(server)))
       return undefined;
@@ -117,7 +117,7 @@ export class Duties {
   }
 
   /** Once clients have removed every key, each server must delete its tombstones. */
-  leftover(present: readonly NodeId[], limit: number): Undone | undefined {
+  leftover(present: readonly NodeId[], limit: number): PendingWork | undefined {
     const node = present.find((server) => this.#world.diskBytes(server) > limit);
     if (node === undefined) return undefined;
     return {
@@ -135,7 +135,7 @@ export class Duties {
   }
 
   /** We don't know a design's placement, so any members will do as a key's owners. */
-  #missingOwner({ value, key }: Version, holders: readonly NodeId[]): Undone | undefined {
+  #missingOwner({ value, key }: Version, holders: readonly NodeId[]): PendingWork | undefined {
     const [members, copies, latest] = [this.#members, this.#copies, this.#confirmedChange];
     if (holders.filter((server) => members.includes(server)).length >= copies) return undefined;
     const values = { value, key: shortKey(key), holders, copies, members };
@@ -173,7 +173,7 @@ function missingReplica(
   { value, key, writer }: Version,
   holders: readonly NodeId[],
   present: readonly NodeId[],
-): Undone | undefined {
+): PendingWork | undefined {
   const node = present.find((server) => !holders.includes(server));
   if (node === undefined) return undefined;
   return {

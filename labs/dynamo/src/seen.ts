@@ -2,7 +2,7 @@ import type { DynamoData, DynamoUpdate } from '@lockstep/api';
 import type { Sentence } from '@lockstep/test-harness/suite';
 
 /** What this lab's judges observe: clients' requests and answers, but no internal state. */
-export type DynamoSeen = Writing | Written | Reading | Read | Updating | ReadData;
+export type DynamoObservation = Writing | Written | Reading | Read | Updating | ReadData;
 
 /** A client requests a write. Each write has a unique value, which is also its id. A removal gets an id too. */
 export interface Writing {

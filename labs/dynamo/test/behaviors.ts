@@ -10,9 +10,9 @@ import {
   observed,
 } from '../../../test-harness/test/host-behaviors.ts';
 import type { DynamoSettings } from '../src/boot.ts';
-import type { DynamoSeen } from '../src/seen.ts';
+import type { DynamoObservation } from '../src/seen.ts';
 
-type Run = CountedRun<DynamoSeen>;
+type Run = CountedRun<DynamoObservation>;
 
 const optionsOf = ({ settings }: Run): DynamoSettings => settings;
 const hasQuorums = (run: Run): boolean => (optionsOf(run).quorum ?? 1) > 1;
@@ -131,7 +131,7 @@ const pairs = Object.entries(EVENTS).flatMap(([event, eventsOf]) =>
   ),
 );
 
-const behaviors: Behaviors<DynamoSeen> = {
+const behaviors: Behaviors<DynamoObservation> = {
   ...HOST_BEHAVIORS,
   ...Object.fromEntries(pairs),
   "A server that hasn't joined is cut off during a removal.": (run) =>

@@ -2,12 +2,12 @@ import type { Violation } from '@lockstep/test-harness/suite';
 import { expect, it } from 'vitest';
 import { convergence } from '../judges/convergence.ts';
 import { History } from '../judges/history.ts';
-import type { DynamoSeen } from '../src/seen.ts';
+import type { DynamoObservation } from '../src/seen.ts';
 
 /** Returns the violation for two reads that differ, some time after a write. */
 function differAt(readMs: number): Violation | undefined {
   const judge = convergence(new History());
-  const observe = (seen: DynamoSeen, atMs: number): Violation | undefined =>
+  const observe = (seen: DynamoObservation, atMs: number): Violation | undefined =>
     judge.observe(seen, { node: 'n1', boot: 1, atMs, sequence: 0 });
   const read = { kind: 'read', text: '', key: 'k', contextBytes: 0, settled: 1 } as const;
   observe({ kind: 'writing', text: '', id: 'v', key: 'k', seen: [], isRemoval: false }, 0);

@@ -1,14 +1,14 @@
 import type { DynamoData, DynamoUpdate } from '@lockstep/api';
 import { describe, expect, it } from 'vitest';
 import { dataTypes } from '../judges/data-types.ts';
-import type { DynamoSeen } from '../src/seen.ts';
+import type { DynamoObservation } from '../src/seen.ts';
 
 type Step = readonly [node: string, update: DynamoUpdate];
 
 /** Confirms the updates one by one, and returns the violation of a read after convergence. Only n1 is up. */
 function judge(steps: readonly Step[], data: Partial<DynamoData>): string | undefined {
   const judges = dataTypes((node) => node === 'n1');
-  const observe = (node: string, seen: DynamoSeen): string[] =>
+  const observe = (node: string, seen: DynamoObservation): string[] =>
     judges.flatMap((one) => one.observe(seen, { node, boot: 1, atMs: 0, sequence: 0 })?.message ?? []);
   for (const [i, [node, update]] of steps.entries()) {
     observe(node, { kind: 'updating', text: '', id: `u${i}`, key: 'k', update });

@@ -6,7 +6,7 @@ import { FORGET_MS, SETTLE_MS } from '../suite/shared/limits.ts';
 
 describe.each([
   ['a storm', shared.boundRest],
-  ['a test of any scale', scale.boundRest],
+  ['a test of any scale', scale.boundIdleTraffic],
 ])('the limit on idle traffic in %s', (_, boundRest) => {
   /** Checks two servers that send 5 kB per second until `quietAtMs`. */
   async function check(quietAtMs: number): Promise<{ isMet: boolean | undefined; tookMs: number }> {

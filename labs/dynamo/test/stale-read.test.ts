@@ -1,7 +1,7 @@
 import type { FailedRun } from '@lockstep/test-harness/explain';
 import { expect, it } from 'vitest';
 import { staleRead } from '../explain/stale-read.ts';
-import type { DynamoSeen } from '../src/seen.ts';
+import type { DynamoObservation } from '../src/seen.ts';
 
 function reply(node: string, from: string, request: unknown, atMs: number, isInTime = true): object {
   return { kind: 'returned', node, atMs, isInTime, call: { node, to: from, atMs: atMs - 5, value: request } };
@@ -15,7 +15,7 @@ function rowsOf(replies: readonly object[], { readMs = 50, quorum = 2 } = {}): s
     { kind: 'seen', node: 'n4', atMs: readMs, seen: { kind: 'read', key: 'k' } },
   ];
   const lead = { kind: 'lost', key: 'k', text: 'v1', confirmed: { atMs: 20, quorum } };
-  const run = { facts, violation: { node: 'n4', lead } } as unknown as FailedRun<DynamoSeen>;
+  const run = { facts, violation: { node: 'n4', lead } } as unknown as FailedRun<DynamoObservation>;
   const rows = staleRead(run).flatMap(({ evidence = [] }) => evidence);
   return rows.map((row) => (row && 'sentence' in row ? String(row.sentence) : ''));
 }

@@ -9,7 +9,7 @@ import {
   StoreRun,
 } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
-import type { KvSeen } from '../src/seen.ts';
+import type { KvObservation } from '../src/seen.ts';
 import type { KvSettings } from '../src/settings.ts';
 import { isAbout } from '../src/words.ts';
 import { explainForgotten } from './forgotten.ts';
@@ -17,7 +17,7 @@ import { explainLock } from './locks.ts';
 import { explainChangedReply, explainInOrder, explainQueue } from './one-server.ts';
 
 /** Explains a failure of the key/value store. A report opens with the first summary, so the order matters. */
-export function* explainStore(run: FailedRun<KvSeen>): Iterable<Finding> {
+export function* explainStore(run: FailedRun<KvObservation>): Iterable<Finding> {
   const { violation } = run;
   if (violation.property === 'round trips for concurrent operations') {
     yield* explainQueue(new StoreRun(run, [run.servers]));

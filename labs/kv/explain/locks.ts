@@ -15,14 +15,14 @@ import type {
   Evidence,
   FailedRun,
   Finding,
-  Observed,
+  ObservationFact,
   Operation,
   Stall,
   Stamp,
   StoreRun,
 } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
-import type { KvSeen, Locked } from '../src/seen.ts';
+import type { KvObservation, LockChanged } from '../src/seen.ts';
 import { say } from './words.ts';
 
 /** Enough steps for an acquire, a wrong release and another acquire. */
@@ -35,11 +35,11 @@ interface Step {
 }
 
 /** Lists the last steps of a lock that has two holders, or that no client can get. */
-export function explainLock({ operations }: StoreRun, run: FailedRun<KvSeen>): Finding[] {
+export function explainLock({ operations }: StoreRun, run: FailedRun<KvObservation>): Finding[] {
   const { facts, violation } = run;
   // A test may use several locks. Take the lock that a waiting client last read, or else the last one that changed.
   const allChanges = facts.filter(
-    (fact): fact is Observed<Locked> => fact.kind === 'seen' && 'lock' in fact.seen,
+    (fact): fact is ObservationFact<LockChanged> => fact.kind === 'seen' && 'lock' in fact.seen,
   );
   const poll = violation.kind === 'liveness' ? operations.findLast(isAnsweredGet) : undefined;
   const lock = poll === undefined ? allChanges.at(-1)?.seen.lock : keysOf(poll.input)[0];

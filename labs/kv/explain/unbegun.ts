@@ -1,9 +1,9 @@
-import type { UnbegunFinder } from '@lockstep/test-harness/explain';
+import type { UnstartedWorkFinder } from '@lockstep/test-harness/explain';
 import type { Driver } from '../src/boot.ts';
 import { say } from './words.ts';
 
 /** Recognizes a store that doesn't use Raft yet, or whose log outgrows its limit for lack of snapshots. */
-export const unbegun: UnbegunFinder<Driver> = (world) => ({
+export const unbegun: UnstartedWorkFinder<Driver> = (world) => ({
   find({ violation, crosses }) {
     if (violation.property === 'commitment needs a majority') {
       const haveExchangedMessages = crosses(world.servers.map((server) => [server]));

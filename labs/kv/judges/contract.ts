@@ -1,10 +1,10 @@
 import { misused } from '@lockstep/test-harness/suite';
 import type { Judge } from '@lockstep/test-harness/suite';
-import type { KvSeen } from '../src/seen.ts';
+import type { KvObservation } from '../src/seen.ts';
 import type { Property } from '../src/words.ts';
 
 /** Fails a run in which the implementation returns something that the contract forbids. */
-export function contract(): Judge<KvSeen> {
+export function contract(): Judge<KvObservation> {
   return {
     property: 'contract' satisfies Property,
     observe(seen, { node }) {

@@ -1,5 +1,5 @@
 import type { Mark, Judge, WorldView } from '@lockstep/test-harness/suite';
-import type { KvSeen } from '../src/seen.ts';
+import type { KvObservation } from '../src/seen.ts';
 import { broken, type Property } from '../src/words.ts';
 
 /**
@@ -7,7 +7,7 @@ import { broken, type Property } from '../src/words.ts';
  * earlier may have elected a new leader in the meantime (Raft dissertation §6.4). This doesn't apply to leases, where
  * the leader answers on its own.
  */
-export function reads(world: Pick<WorldView, 'servers' | 'causality'>): Judge<KvSeen> {
+export function reads(world: Pick<WorldView, 'servers' | 'causality'>): Judge<KvObservation> {
   const causality = world.causality();
   const begun = new Map<string, Mark>();
   return {

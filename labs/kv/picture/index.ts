@@ -1,24 +1,33 @@
 import type { NodeId } from '@lockstep/api';
-import { brief, endOf, few, label, leftOut, nthValue, onOval, wires } from '@lockstep/test-harness/explain';
-import type { Chip, Offer, Painter, Piece, Point, Scene, Text } from '@lockstep/test-harness/explain';
+import {
+  brief,
+  endOf,
+  pickNodes,
+  label,
+  leftOut,
+  nthValue,
+  onOval,
+  wires,
+} from '@lockstep/test-harness/explain';
+import type { Chip, ActionButton, Painter, Piece, Point, Scene, Text } from '@lockstep/test-harness/explain';
 import { tokenOf } from '@lockstep/test-harness/judges';
-import { labelOf, nameOf, Store, type Operation, type Seen, type Server } from './store.ts';
+import { labelOf, nameOf, Store, type Operation, type PictureObservation, type Server } from './store.ts';
 import { say } from './words.ts';
 
 const WIDTH = 480;
 const SLOTS = 6;
-const MOST_SERVERS = 9;
-const MOST_CLIENTS = 3;
+const MAX_SERVERS = 9;
+const MAX_CLIENTS = 3;
 /** The arc on which the servers stand. */
 const ARC = { x: WIDTH / 2, y: 238, across: 188, down: 118 };
 const CLIENTS_Y = 322;
 
 /** Draws the servers above their clients. The table has each server's log and each client's operations. */
-export function picture(scene: Scene): Painter<Seen> {
+export function picture(scene: Scene): Painter<PictureObservation> {
   const store = new Store(scene);
-  const servers = few(scene, scene.servers, MOST_SERVERS);
+  const servers = pickNodes(scene, scene.servers, MAX_SERVERS);
   const machines = scene.nodes.filter((node) => !scene.servers.includes(node));
-  const clients = few(scene, machines, MOST_CLIENTS);
+  const clients = pickNodes(scene, machines, MAX_CLIENTS);
   const isSmall = servers.length <= 3;
   const blamed = scene.violation?.phrase?.values['key'];
   return {
@@ -165,7 +174,7 @@ function clientPieces(scene: Scene, store: Store, node: NodeId, { x, y }: Point)
   ];
 }
 
-function offersOf(node: NodeId, value: string, isOff: boolean): Offer[] {
+function offersOf(node: NodeId, value: string, isOff: boolean): ActionButton[] {
   const via = ['clerk', node, { withinMs: 60_000 }] as const;
   return [
     {

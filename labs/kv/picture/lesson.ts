@@ -5,7 +5,7 @@ import type { BootContext } from '@lockstep/test-harness/suite';
 import lab from '../lab.ts';
 import { readImplementation, type Driver } from '../src/boot.ts';
 import { picture as playground } from './index.ts';
-import type { Seen } from './store.ts';
+import type { PictureObservation } from './store.ts';
 
 /* The playground shows what a server should hold. A lesson runs only our store, so it can look inside. */
 
@@ -43,7 +43,7 @@ function sample(driver: Driver, context: BootContext<Held>): void {
   });
 }
 
-function picture(scene: Scene): Painter<Seen | Held> {
+function picture(scene: Scene): Painter<PictureObservation | Held> {
   const painter = playground(scene);
   const held = new Map<string, Held>();
   const withMemory = (piece: Piece): Piece[] => {

@@ -1,23 +1,30 @@
 import type { NodeId } from '@lockstep/api';
-import type { StoreInput, StoreOutput, Versioned } from '@lockstep/linearizability';
+import type { StoreInput, StoreOutput, VersionedValue } from '@lockstep/linearizability';
 import {
   brief,
   contains,
   endOf,
   findPart,
-  gistOf,
+  summarizeMessage,
   isWrongResult,
   kindOf,
   replyTo,
   whereTheyDiffer,
 } from '@lockstep/test-harness/explain';
-import type { Fact, Observed, Replied, Scene, Sent, Text } from '@lockstep/test-harness/explain';
+import type {
+  Fact,
+  ObservationFact,
+  RepliedFact,
+  Scene,
+  SentFact,
+  Text,
+} from '@lockstep/test-harness/explain';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
-import type { KvSeen } from '../src/seen.ts';
+import type { KvObservation } from '../src/seen.ts';
 import { say } from './words.ts';
 
-/** What the painter observes. `RaftBelow` reports each accepted call of `start`. */
-export type Seen = KvSeen | { readonly kind: 'started'; readonly index: number };
+/** What the painter observes. `ObservedRaft` reports each accepted call of `start`. */
+export type PictureObservation = KvObservation | { readonly kind: 'started'; readonly index: number };
 
 /** A client's operation. */
 export interface Operation {
@@ -31,15 +38,15 @@ export interface Operation {
   isRetried?: boolean;
   isWrong?: boolean;
   /** For a read with a wrong result. */
-  misread?: Misread;
+  misread?: WrongResult;
   /** The server whose reply came last. */
   server?: NodeId;
 }
 
 /** How a wrong result compares with the log, at the moment when the client gets it. */
-export interface Misread {
+export interface WrongResult {
   /** What the answering server's log gives. */
-  readonly implied: Versioned;
+  readonly implied: VersionedValue;
   /** True if the result is what that log gives, but the server is behind. */
   readonly isStale: boolean;
   /** Shortens a value of this key to the place where the result is wrong. */
@@ -109,7 +116,7 @@ export class Store {
   }
 
   /** The same for the whole value, with its version. */
-  entryAt(key: string, index: number): Versioned {
+  entryAt(key: string, index: number): VersionedValue {
     const versions = this.#versions.get(key)?.filter((one) => one.index <= index) ?? [];
     const lastPut = versions.findLastIndex(({ write }) => write.op !== 'append');
     const pieces = versions.slice(Math.max(0, lastPut)).map(({ write }) => write.value);
@@ -117,7 +124,7 @@ export class Store {
   }
 
   /** Returns true if the state may have changed. */
-  see(fact: Fact<Seen>): boolean {
+  see(fact: Fact<PictureObservation>): boolean {
     const server = this.servers.get(fact.node);
     if (fact.kind === 'seen') this.#observe(fact, server);
     else if (fact.kind === 'crash') this.#crash(fact.node, server);
@@ -138,7 +145,7 @@ export class Store {
   }
 
   /** Labels a message with the operations in it. A reply gets its request's operation, and what it answers. */
-  label(message: Sent | Replied): Text | undefined {
+  label(message: SentFact | RepliedFact): Text | undefined {
     const call = message.kind === 'sent' ? message : message.call;
     if (call.scope === RAFT_SCOPE)
       return this.#writesIn(message.value)
@@ -146,17 +153,17 @@ export class Store {
         .join(', ');
     const input = this.#operationIn(call)?.input;
     if (message.kind === 'sent') return input && labelOf(input);
-    return replyTo(input ? labelOf(input) : gistOf(call), message);
+    return replyTo(input ? labelOf(input) : summarizeMessage(call), message);
   }
 
-  #operationIn({ node, value }: Sent): Operation | undefined {
+  #operationIn({ node, value }: SentFact): Operation | undefined {
     const own = [...this.open.values()].filter(({ client }) => client === node);
     return (
       this.#writesIn(value)[0] ?? own.find(({ input }) => input.op === 'get' && contains(value, input.key))
     );
   }
 
-  #observe(fact: Observed<Seen>, server: Server | undefined): void {
+  #observe(fact: ObservationFact<PictureObservation>, server: Server | undefined): void {
     const { node, seen } = fact;
     if (seen.kind === 'called') {
       const operation = { client: node, input: seen.input, tries: 0, isLogged: false };
@@ -186,7 +193,7 @@ export class Store {
     }
   }
 
-  #compare({ input, server = '' }: Operation, { value }: Versioned): Misread {
+  #compare({ input, server = '' }: Operation, { value }: VersionedValue): WrongResult {
     const implied = this.entryAt(input.key, this.servers.get(server)?.applied ?? Infinity);
     const newest = this.entryAt(input.key, Infinity);
     const isImplied = value === implied.value;
@@ -204,7 +211,7 @@ export class Store {
     if (this.#scene.settings['isAlone'] !== true) server.applied = 0;
   }
 
-  #send(sent: Sent): void {
+  #send(sent: SentFact): void {
     const { node, to } = sent;
     const operation = this.#operationIn(sent);
     if (operation?.isLogged === true) operation.isRetried = true;

@@ -1,17 +1,23 @@
 import { KV_CONTRACT } from '@lockstep/api';
 import type { Disk, KvImplementation, KvServer } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { anotherContract, inspector, noFunction, RaftBelow, refused } from '@lockstep/test-harness/services';
+import {
+  anotherContract,
+  inspector,
+  missingFunctionError,
+  ObservedRaft,
+  refused,
+} from '@lockstep/test-harness/services';
 import { Client } from './client.ts';
 import { RaftUsage } from './raft-usage.ts';
-import type { KvSeen } from './seen.ts';
+import type { KvObservation } from './seen.ts';
 import { STORE_SCOPE } from './scopes.ts';
 import type { KvSettings } from './settings.ts';
 
 /** The lab's handle on one boot of a server. */
 export class Server {
   readonly role = 'server';
-  readonly below: RaftBelow;
+  readonly below: ObservedRaft;
   readonly usage: RaftUsage;
   /** True once the state for a planned restart is on disk. */
   isSaved = false;
@@ -48,18 +54,21 @@ export type Driver = Server | Client;
 export const SAVED = 'saved';
 
 /** Starts the implementation on one machine. A server counts as booting until its promise resolves. */
-export function boot(context: BootContext<KvSeen>): Driver | Promise<Driver> {
+export function boot(context: BootContext<KvObservation>): Driver | Promise<Driver> {
   const implementation = readImplementation(context.exports);
   return context.role === 'client'
     ? new Client(context, implementation)
     : bootServer(context, implementation);
 }
 
-async function bootServer(context: BootContext<KvSeen>, { server }: KvImplementation): Promise<Driver> {
+async function bootServer(
+  context: BootContext<KvObservation>,
+  { server }: KvImplementation,
+): Promise<Driver> {
   const settings: KvSettings = context.settings;
   const { isAlone, isScaled, clients: _, isDrawn: __, checksLockKeys: ___, ...options } = settings;
   const { host, servers } = context;
-  const below = new RaftBelow(
+  const below = new ObservedRaft(
     context,
     context.servers.filter((id) => id !== context.host.id),
   );
@@ -86,7 +95,7 @@ export function readImplementation(exports: Readonly<Record<string, unknown>>): 
   const made = (typeof given === 'object' && given !== null ? given : {}) as Partial<KvImplementation>;
   for (const name of ['server', 'clerk', 'lock'] as const) {
     if (typeof made[name] !== 'function') {
-      throw noFunction('kv.ts', name);
+      throw missingFunctionError('kv.ts', name);
     }
   }
   return made as KvImplementation;

@@ -7,7 +7,7 @@ import type { BootContext } from '@lockstep/test-harness/suite';
 import { ClientMachine, RecordedClerk, Recorder, TRACE } from '@lockstep/test-harness/services';
 import type { Task as TaskOf } from '@lockstep/test-harness/services';
 import { Locker } from './locker.ts';
-import type { KvSeen } from './seen.ts';
+import type { KvObservation } from './seen.ts';
 import { STORE_SCOPE } from './scopes.ts';
 import type { KvSettings } from './settings.ts';
 import { say } from './words.ts';
@@ -19,13 +19,13 @@ export type Task = TaskOf<Client>;
 export class Client extends ClientMachine {
   /** The lock handles that this boot has created. */
   readonly lockers: Locker[] = [];
-  readonly #context: BootContext<KvSeen>;
+  readonly #context: BootContext<KvObservation>;
   readonly #implementation: KvImplementation;
   readonly #scope: Host;
   readonly #recorder: Recorder<StoreInput, StoreOutput>;
   #made = 0;
 
-  constructor(context: BootContext<KvSeen>, implementation: KvImplementation) {
+  constructor(context: BootContext<KvObservation>, implementation: KvImplementation) {
     super(context.host.clock);
     this.#context = context;
     this.#implementation = implementation;

@@ -2,14 +2,14 @@ import type { KvClerk, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { labrpc } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
-import type { ScriptWorld, Undone } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, PendingWork } from '@lockstep/test-harness/suite';
 import { invokeWhenBooted, ScriptClerk, StoreCluster } from '@lockstep/test-harness/services';
 import type {
   Begun as BegunOn,
   ClerkOptions,
   Milestone,
   QuietOptions,
-  RaftBelow,
+  ObservedRaft,
 } from '@lockstep/test-harness/services';
 import { LEADER_MS, LOG_BASE_BYTES, LOG_FACTOR, SETTLE_MS } from '../suite/shared/limits.ts';
 import { SAVED, Server } from './boot.ts';
@@ -21,7 +21,7 @@ import { stuckLock } from './stuck-locks.ts';
 import { broken, say } from './words.ts';
 
 /** A task that has started on a client machine. */
-export type Begun = BegunOn<Client>;
+export type StartedTask = BegunOn<Client>;
 
 /** Lets a test's script drive the servers and clients. The judges check safety; this class doesn't. */
 export class Cluster extends StoreCluster<Driver, Client> {
@@ -48,7 +48,7 @@ export class Cluster extends StoreCluster<Driver, Client> {
     return driver instanceof Client ? driver.returned : undefined;
   }
 
-  override begin(client: NodeId, what: string, task: Task): Promise<Begun> {
+  override begin(client: NodeId, what: string, task: Task): Promise<StartedTask> {
     return super.begin(client, what, (machine) => {
       this.#boots.set(machine, client);
       return task(machine);
@@ -56,7 +56,7 @@ export class Cluster extends StoreCluster<Driver, Client> {
   }
 
   /** Waits for tasks to end. A task also ends when its machine crashes. */
-  ended(tasks: readonly Begun[], withinMs: number = SETTLE_MS, why?: string | Sentence): Promise<void> {
+  ended(tasks: readonly StartedTask[], withinMs: number = SETTLE_MS, why?: string | Sentence): Promise<void> {
     return this.tasks.ended(tasks, withinMs, why);
   }
 
@@ -74,7 +74,7 @@ export class Cluster extends StoreCluster<Driver, Client> {
    *
    * @param tasks tasks that are down to their last operations.
    */
-  async recover(tasks: readonly Begun[], options: QuietOptions = {}): Promise<void> {
+  async recover(tasks: readonly StartedTask[], options: QuietOptions = {}): Promise<void> {
     await this.keepQuiet(options, (present) => {
       const client = tasks.find((task) => !this.tasks.isOver(task))?.client;
       const left = this.undone(present);
@@ -91,7 +91,7 @@ export class Cluster extends StoreCluster<Driver, Client> {
 
   protected override readonly needsMajority = true;
 
-  protected override undone(present: readonly NodeId[]): Undone | undefined {
+  protected override undone(present: readonly NodeId[]): PendingWork | undefined {
     const handles = [...this.#boots].flatMap(([machine, client]) => {
       const hasCrashed = this.world.driver(client) !== machine;
       return machine.lockers.map((locker) => ({ locker, client, hasCrashed }));
@@ -103,7 +103,7 @@ export class Cluster extends StoreCluster<Driver, Client> {
     );
   }
 
-  #uncompactedLog(present: readonly NodeId[]): Undone | undefined {
+  #uncompactedLog(present: readonly NodeId[]): PendingWork | undefined {
     const { maxLogBytes, isAlone, reads = 'log' }: KvSettings = this.world.settings;
     if (maxLogBytes === undefined || isAlone === true) return undefined;
     // Part D doesn't depend on part C, so its tests accept a store that takes no snapshots.
@@ -165,7 +165,7 @@ export class Cluster extends StoreCluster<Driver, Client> {
     return Math.max(...this.servers.map((server) => this.snapshotBytes(server)));
   }
 
-  below(node: NodeId): RaftBelow | undefined {
+  below(node: NodeId): ObservedRaft | undefined {
     const driver = this.world.driver(node);
     return driver instanceof Server ? driver.below : undefined;
   }

@@ -6,7 +6,7 @@ import type { CartPlan } from '@lockstep/test-harness/services';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import { ELECTION_MS } from '../suite/shared/choices.ts';
 import { SETTLE_MS } from '../suite/shared/limits.ts';
-import type { Begun, Cluster } from './cluster.ts';
+import type { StartedTask, Cluster } from './cluster.ts';
 
 /*
  * The runs for `lockstep demo`. Each uses as few clients and operations as it needs to show one thing. They aren't
@@ -18,7 +18,7 @@ const KEY = 'x';
 /** A client's operations. */
 type Work = (clerk: KvClerk) => Promise<unknown>;
 
-function begins(cluster: Cluster, client: NodeId, what: Work): Promise<Begun> {
+function begins(cluster: Cluster, client: NodeId, what: Work): Promise<StartedTask> {
   return cluster.begin(client, 'an operation', async (machine) => void (await what(machine.makeClerk())));
 }
 

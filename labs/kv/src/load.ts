@@ -24,7 +24,7 @@ export function mixedLoad(cluster: Cluster, seed: number, { keys, ...options }: 
 }
 
 /** Ignores an unknown outcome. The judges have already seen it. */
-export async function forgiving(operation: () => Promise<unknown>): Promise<void> {
+export async function ignoreUnknownOutcome(operation: () => Promise<unknown>): Promise<void> {
   try {
     await operation();
   } catch (error) {

@@ -1,5 +1,5 @@
 import type { KvLock } from '@lockstep/api';
-import type { Locked } from './seen.ts';
+import type { LockChanged } from './seen.ts';
 import { say } from './words.ts';
 
 /** A lock handle that reports to the judges. */
@@ -8,9 +8,9 @@ export class Locker {
   state: 'idle' | 'acquiring' | 'holding' | 'releasing' = 'idle';
   readonly #lock: KvLock;
   readonly #holder: string;
-  readonly #observe: (seen: Locked) => void;
+  readonly #observe: (seen: LockChanged) => void;
 
-  constructor(lock: KvLock, name: string, holder: string, observe: (seen: Locked) => void) {
+  constructor(lock: KvLock, name: string, holder: string, observe: (seen: LockChanged) => void) {
     this.#lock = lock;
     this.name = name;
     this.#holder = holder;
@@ -32,7 +32,7 @@ export class Locker {
     this.state = 'idle';
   }
 
-  #show(kind: Locked['kind']): void {
+  #show(kind: LockChanged['kind']): void {
     // The sentence shows no holder, but the trace hash covers it.
     const seen = { lock: this.name, holder: this.#holder };
     this.#observe({ kind, text: say(kind, seen), ...seen });

@@ -1,7 +1,7 @@
 import { sizeOf } from '@lockstep/api';
 import type { Apply, KvOptions, RaftOptions, StartRaft } from '@lockstep/api';
 import { refused } from '@lockstep/test-harness/services';
-import type { RaftBelow } from '@lockstep/test-harness/services';
+import type { ObservedRaft } from '@lockstep/test-harness/services';
 import { SNAPSHOTS_PER_LOG } from '../suite/shared/limits.ts';
 import { say } from './words.ts';
 
@@ -10,12 +10,12 @@ const ENTRY_BYTES = 100;
 
 /** Watches how one boot of a server uses its Raft. */
 export class RaftUsage {
-  readonly below: RaftBelow;
+  readonly below: ObservedRaft;
   readonly #options: KvOptions;
   #appliedBytes = 0;
   #restores = 0;
 
-  constructor(below: RaftBelow, options: KvOptions) {
+  constructor(below: ObservedRaft, options: KvOptions) {
     this.below = below;
     this.#options = options;
   }

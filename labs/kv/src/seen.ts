@@ -1,21 +1,21 @@
 import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
-import type { Abandoned } from '@lockstep/test-harness/explain';
-import type { Called, Returned, StatusChanged } from '@lockstep/test-harness/services';
+import type { AbandonEvent } from '@lockstep/test-harness/explain';
+import type { OperationCalled, OperationReturned, StatusChanged } from '@lockstep/test-harness/services';
 
 /** What this lab's judges observe: clients' requests and answers, but no internal state. */
-export type KvSeen =
-  | Called<StoreInput>
-  | Returned<StoreOutput>
+export type KvObservation =
+  | OperationCalled<StoreInput>
+  | OperationReturned<StoreOutput>
   | Unknown
-  | Locked
+  | LockChanged
   | StatusChanged
-  | Misused
-  | Abandoned
-  | Doubted;
+  | ContractViolated
+  | AbandonEvent
+  | UnknownOutcomeInjected;
 
 /** The test has made a lock's write throw `OutcomeUnknown`. Only explanations see this. */
-export interface Doubted {
+export interface UnknownOutcomeInjected {
   readonly kind: 'doubted';
   readonly key: string;
 }
@@ -27,7 +27,7 @@ export interface Unknown {
 }
 
 /** A client has acquired a lock, or is about to release it. */
-export interface Locked {
+export interface LockChanged {
   readonly kind: 'acquired' | 'releasing';
   readonly text: string | Sentence;
   readonly lock: string;
@@ -35,7 +35,7 @@ export interface Locked {
 }
 
 /** The implementation returned something that the contract forbids. `what` describes it. */
-export interface Misused {
+export interface ContractViolated {
   readonly kind: 'misused';
   readonly what: string | Sentence;
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Undone } from '@lockstep/test-harness/suite';
+import type { PendingWork } from '@lockstep/test-harness/suite';
 import type { Locker } from './locker.ts';
 import { say } from './words.ts';
 
@@ -11,7 +11,7 @@ export interface Handle {
 }
 
 /** Finds a `release` that hasn't returned, or a client that still waits for a free lock. */
-export function stuckLock(handles: readonly Handle[]): Undone | undefined {
+export function stuckLock(handles: readonly Handle[]): PendingWork | undefined {
   const busy = handles.filter(({ locker }) => locker.state !== 'idle');
   // A client that crashed in `acquire` or `release` may hold its lock forever.
   const holders = busy.filter(({ locker, hasCrashed }) => hasCrashed || locker.state === 'holding');

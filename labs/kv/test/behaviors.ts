@@ -12,10 +12,10 @@ import {
   restarts,
   restoredSnapshots,
 } from '../../../test-harness/test/host-behaviors.ts';
-import type { KvSeen } from '../src/seen.ts';
+import type { KvObservation } from '../src/seen.ts';
 import type { KvSettings } from '../src/settings.ts';
 
-type Run = CountedRun<KvSeen>;
+type Run = CountedRun<KvObservation>;
 
 const optionsOf = ({ settings }: Run): KvSettings => settings;
 const operations = (run: Run) => lasting(observed(run, 'called'), observed(run, 'returned'));
@@ -30,7 +30,7 @@ const interrupting = (op: string, hasCrashed: boolean) => (run: Run) =>
     leaders(run).flatMap((one) => (one.hasCrashed === hasCrashed ? { node: one.node, atMs: one.endMs } : [])),
   );
 
-const behaviors: Behaviors<KvSeen> = {
+const behaviors: Behaviors<KvObservation> = {
   ...HOST_BEHAVIORS,
   ...Object.fromEntries(
     ['get', 'put', 'append', 'put-if'].flatMap((op) => [

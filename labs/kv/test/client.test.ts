@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { describe } from '../src/client.ts';
 import { Locker } from '../src/locker.ts';
-import type { Locked } from '../src/seen.ts';
+import type { LockChanged } from '../src/seen.ts';
 
 test('a padded value is shown by its token', () => {
   const said = describe({ op: 'put-if', key: 'k', value: `<abc>${'.'.repeat(99)}`, version: 2 });
@@ -13,7 +13,7 @@ test('a series of tokens is shown by its end', () => {
 });
 
 test("a lock's events are shown without their holder, and hashed with it", async () => {
-  const texts: Locked['text'][] = [];
+  const texts: LockChanged['text'][] = [];
   const lock = { acquire: () => Promise.resolve(), release: () => Promise.resolve() };
   const locker = new Locker(lock, 'l', 'c1.1.2', ({ text }) => texts.push(text));
   await locker.acquire();

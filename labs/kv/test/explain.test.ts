@@ -3,7 +3,7 @@ import type { FailedRun } from '@lockstep/test-harness/explain';
 import { Lcg } from '@lockstep/test-harness/services';
 import { describe, expect, it } from 'vitest';
 import { explainStore } from '../explain/index.ts';
-import type { KvSeen } from '../src/seen.ts';
+import type { KvObservation } from '../src/seen.ts';
 
 interface Sender {
   readonly client?: string;
@@ -66,7 +66,7 @@ class Story {
       settings,
       violation: { kind: 'safety', ...violation },
     };
-    const findings = [...explainStore(run as unknown as FailedRun<KvSeen>)];
+    const findings = [...explainStore(run as unknown as FailedRun<KvObservation>)];
     const rows = findings.flatMap(({ evidence = [] }) => evidence);
     const sentences = [findings.find(({ summary }) => summary)?.summary, ...rows];
     return sentences

@@ -2,7 +2,7 @@ import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
 import type { Causality, Violation } from '@lockstep/test-harness/suite';
 import { describe, expect, it } from 'vitest';
 import { judges } from '../judges/index.ts';
-import type { KvSeen } from '../src/seen.ts';
+import type { KvObservation } from '../src/seen.ts';
 
 const NODE = 'c1';
 
@@ -19,11 +19,11 @@ function worldIn(heard: readonly string[]): Parameters<typeof judges>[0] {
 }
 
 /** The first verdict of a fresh run's judges on these observations. */
-function verdictOf(...seen: readonly KvSeen[]): Violation | undefined {
+function verdictOf(...seen: readonly KvObservation[]): Violation | undefined {
   return verdictAmong(['n1', 'n2'], ...seen);
 }
 
-function verdictAmong(heard: readonly string[], ...seen: readonly KvSeen[]): Violation | undefined {
+function verdictAmong(heard: readonly string[], ...seen: readonly KvObservation[]): Violation | undefined {
   const all = judges(worldIn(heard));
   const moment = (sequence: number) => ({ node: NODE, boot: 1, atMs: sequence, sequence });
   for (const [sequence, one] of seen.entries()) {
@@ -35,16 +35,21 @@ function verdictAmong(heard: readonly string[], ...seen: readonly KvSeen[]): Vio
   return all.map((judge) => judge.finish?.(moment(seen.length))).find((violation) => violation !== undefined);
 }
 
-const called = (id: string, input: StoreInput): KvSeen => ({
+const called = (id: string, input: StoreInput): KvObservation => ({
   kind: 'called',
   text: '',
   id,
   client: id,
   input,
 });
-const returned = (id: string, output: StoreOutput): KvSeen => ({ kind: 'returned', text: '', id, output });
+const returned = (id: string, output: StoreOutput): KvObservation => ({
+  kind: 'returned',
+  text: '',
+  id,
+  output,
+});
 /** An operation that is over before the next one begins. */
-const done = (id: string, input: StoreInput, output: StoreOutput): KvSeen[] => [
+const done = (id: string, input: StoreInput, output: StoreOutput): KvObservation[] => [
   called(id, input),
   returned(id, output),
 ];
@@ -81,7 +86,7 @@ describe('the judges', () => {
   });
 
   it('let an operation of unknown outcome happen later, or never', () => {
-    const doubt: KvSeen[] = [called('1', put('a')), { kind: 'unknown', text: '' }];
+    const doubt: KvObservation[] = [called('1', put('a')), { kind: 'unknown', text: '' }];
     const later = [
       ...done('2', get, { value: '', version: 0 }),
       ...done('3', get, { value: 'a', version: 1 }),
@@ -106,7 +111,7 @@ describe('the judges', () => {
   });
 
   it('see two clients with one lock', () => {
-    const lock = (kind: 'acquired' | 'releasing', holder: string): KvSeen => ({
+    const lock = (kind: 'acquired' | 'releasing', holder: string): KvObservation => ({
       kind,
       text: '',
       lock: 'l',
@@ -122,7 +127,7 @@ describe('the judges', () => {
     ['c2.1.3', 'c2 has acquired the lock "l" while c1 holds it'],
     ['c1.1.3', 'c1 has acquired the lock "l" while another of its handles holds it'],
   ])('name the holders c1.1.2 and %s by their machines', (second, message) => {
-    const seen = ['c1.1.2', second].map((holder): KvSeen => ({
+    const seen = ['c1.1.2', second].map((holder): KvObservation => ({
       kind: 'acquired',
       text: '',
       lock: 'l',

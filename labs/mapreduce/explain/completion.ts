@@ -1,6 +1,6 @@
 /* Explains a job that was declared over too early, for example before the last output was renamed. */
 import { describeCall, factsOf, firstOfEach, quoteBriefly } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Sent } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, SentFact } from '@lockstep/test-harness/explain';
 import { describeAttempt, nameOf } from './attempts.ts';
 import type { JobRecord, Run } from './job.ts';
 import { say } from './words.ts';
@@ -15,7 +15,7 @@ export function lastCalls(run: Run): Finding[] {
 }
 
 /** Shows the node's reply if it served the call, and otherwise the call itself. */
-function describeCallAt(run: Run, node: string, call: Sent): Evidence | undefined {
+function describeCallAt(run: Run, node: string, call: SentFact): Evidence | undefined {
   const { reply, method } = call;
   if (reply?.node === node) {
     const sentence = say('answered', { node, from: call.node, method, reply: quoteBriefly(reply.value) });

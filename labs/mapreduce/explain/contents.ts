@@ -25,8 +25,8 @@ export class PairReader {
    * @param got what one reduce attempt passed to the application, for each key of its task.
    */
   constructor(due: Pairs, got: Pairs) {
-    this.#due = inWords(due);
-    this.#got = inWords(got);
+    this.#due = splitIntoWords(due);
+    this.#got = splitIntoWords(got);
     this.#valueWords = new Set([...this.#due.values(), ...this.#got.values()].flat());
     this.#keys = new Set(
       [...due.keys()].filter((key) => wordsOf(key)[0] === key && !this.#valueWords.has(key)),
@@ -75,7 +75,7 @@ export class PairReader {
 }
 
 /** Splits values into their words, so that quotes and brackets don't matter. */
-export function inWords(pairs: Pairs): Pairs {
+export function splitIntoWords(pairs: Pairs): Pairs {
   return new Map([...pairs].map(([key, values]) => [key, values.flatMap(wordsOf)]));
 }
 

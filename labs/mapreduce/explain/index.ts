@@ -1,8 +1,8 @@
 /* This lab's explainers. `explainJob` picks the explanation that fits the violation. */
 import { labelOf, leadOf, observationsOf, slowRequest } from '@lockstep/test-harness/explain';
 import type { Explainer, Finding } from '@lockstep/test-harness/explain';
-import type { Peeked } from '../src/peeks.ts';
-import type { JobStall, Seen, WrongCounter, WrongOutput } from '../src/seen.ts';
+import type { TraceObservation } from '../src/trace-observations.ts';
+import type { JobStall, MapReduceObservation, WrongCounter, WrongOutput } from '../src/seen.ts';
 import { isAbout } from '../src/words.ts';
 import { lastCalls, uncommitted } from './completion.ts';
 import { wrongCounter } from './counters.ts';
@@ -60,7 +60,7 @@ function explainFailedJob(job: JobRecord): Finding[] {
 }
 
 /** Times the last job, from its posting until the coordinator reports success. */
-const slowJob = slowRequest<Seen | Peeked>((run) => {
+const slowJob = slowRequest<MapReduceObservation | TraceObservation>((run) => {
   const fromMs = observationsOf(run, 'job-posted').at(-1)?.atMs ?? 0;
   const end = observationsOf(run, 'progressed').find(
     ({ atMs, seen }) => atMs > fromMs && seen.progress.state === 'succeeded',
@@ -69,4 +69,7 @@ const slowJob = slowRequest<Seen | Peeked>((run) => {
 });
 
 /** See `Lab.explainers`. */
-export const explainers: readonly Explainer<Seen | Peeked>[] = [explainJob, slowJob];
+export const explainers: readonly Explainer<MapReduceObservation | TraceObservation>[] = [
+  explainJob,
+  slowJob,
+];

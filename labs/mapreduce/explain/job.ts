@@ -9,25 +9,25 @@ import { fieldsOf, observationsOf, requestBehind } from '@lockstep/test-harness/
 import type {
   Fact,
   FailedRun,
-  Observed,
-  Received,
-  Returned,
-  Sent,
+  ObservationFact,
+  ReceivedFact,
+  ReturnedFact,
+  SentFact,
   Stamp,
-  Used,
+  DeviceCallFact,
 } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import { makeApp } from '../src/apps.ts';
 import { COORDINATOR } from '../src/boot.ts';
 import { BLOCK_BYTES } from '../src/file-stores.ts';
-import type { Posting } from '../src/job-board.ts';
-import { textOfValue, type Peeked } from '../src/peeks.ts';
-import type { Combined, ReduceArguments, Seen } from '../src/seen.ts';
+import type { JobSpec } from '../src/job-board.ts';
+import { textOfValue, type TraceObservation } from '../src/trace-observations.ts';
+import type { CombineReturned, ReduceArguments, MapReduceObservation } from '../src/seen.ts';
 import { partitionOf, splitsOf, type InputLine } from '../src/sequential.ts';
 import { say } from './words.ts';
 
 /** A failed run of this lab. */
-export type Run = FailedRun<Seen | Peeked>;
+export type Run = FailedRun<MapReduceObservation | TraceObservation>;
 
 /** Where a step came from: the messages that its node was handling. */
 type Origin = Parameters<typeof requestBehind>[1];
@@ -51,17 +51,17 @@ export interface Call extends Stamp, Pick<Origin, 'lines'> {
 }
 
 /** A call of combine. */
-export type Combination = Observed<Combined>;
+export type Combination = ObservationFact<CombineReturned>;
 
 /** What a worker did because of one message from the coordinator. */
 export interface Attempt {
   readonly node: string;
-  readonly request: Received | Returned;
+  readonly request: ReceivedFact | ReturnedFact;
   readonly calls: Call[];
   readonly combinations: Combination[];
-  readonly reductions: Observed<ReduceArguments>[];
+  readonly reductions: ObservationFact<ReduceArguments>[];
   /** Its calls of other workers. */
-  readonly fetches: Sent[];
+  readonly fetches: SentFact[];
   task?: Task | undefined;
 }
 
@@ -79,12 +79,18 @@ export interface Line extends InputLine {
 export interface File {
   readonly path: string;
   readonly node: string | undefined;
-  readonly appends: (Used & { readonly attempt: Attempt | undefined; readonly bytes: Uint8Array })[];
+  readonly appends: (DeviceCallFact & {
+    readonly attempt: Attempt | undefined;
+    readonly bytes: Uint8Array;
+  })[];
   readonly bytes: number[];
   /** A read in the handler of a `fetch` counts for the attempt that sent it. */
-  readonly reads: (Used & { readonly reader: Attempt | undefined; readonly fetch: Sent | undefined })[];
+  readonly reads: (DeviceCallFact & {
+    readonly reader: Attempt | undefined;
+    readonly fetch: SentFact | undefined;
+  })[];
   /** The latest rename that hasn't failed. */
-  renamed?: { readonly to: string; readonly use: Used };
+  renamed?: { readonly to: string; readonly use: DeviceCallFact };
 }
 
 /** The last job of a run. */
@@ -93,14 +99,14 @@ export class JobRecord {
   readonly run: Run;
   readonly job: Job;
   readonly app: Application;
-  readonly blockBytes: NonNullable<Posting['blockBytes']>;
+  readonly blockBytes: NonNullable<JobSpec['blockBytes']>;
   readonly lines: Line[] = [];
   readonly maps: Task[];
   readonly reduces: Task[];
   readonly attempts: Attempt[] = [];
   readonly files: File[] = [];
   readonly #isTagged: boolean;
-  readonly #senders = new Map<Sent, Attempt>();
+  readonly #senders = new Map<SentFact, Attempt>();
   /** The files that exist now, by node and path. */
   readonly #existingFiles = new Map<string, File>();
   /** Each worker's latest attempt since it booted. */
@@ -108,7 +114,7 @@ export class JobRecord {
   /** The latest call of the application, by node and argument. */
   readonly #latestCalls = new Map<string, Call>();
 
-  constructor(wholeRun: Run, { job, app, blockBytes }: Peeked & { kind: 'posting' }) {
+  constructor(wholeRun: Run, { job, app, blockBytes }: TraceObservation & { kind: 'posting' }) {
     const posted = observationsOf(wholeRun, 'job-posted').at(-1);
     const postedMs = posted?.atMs ?? 0;
     this.run = { ...wholeRun, facts: wholeRun.facts.filter(({ atMs }) => atMs >= postedMs) };
@@ -138,7 +144,7 @@ export class JobRecord {
   }
 
   /** Returns the values that a call of combine or reduce got. */
-  valuesIn({ seen }: Observed<Combined | ReduceArguments>): string[] {
+  valuesIn({ seen }: ObservationFact<CombineReturned | ReduceArguments>): string[] {
     return seen.values === '' ? [] : seen.values.split('\n').map((text) => this.#untagged(text));
   }
 
@@ -160,7 +166,7 @@ export class JobRecord {
     this.lines.push({ ...line, task, pairs, keys: pairs?.map(([key]) => key), copies: 1, calls: [] });
   }
 
-  #track(fact: Fact<Seen | Peeked>): void {
+  #track(fact: Fact<MapReduceObservation | TraceObservation>): void {
     if (fact.kind === 'crash') this.#latestAttempts.delete(fact.node);
     if (fact.kind === 'used') this.#trackFileUse(fact);
     // A reduce attempt may begin with a fetch, and never get as far as a file or a call of reduce.
@@ -177,7 +183,7 @@ export class JobRecord {
     else if ('key' in seen) this.#trackCall(fact, { argument: seen.key, hasReturned });
   }
 
-  #trackFetch(call: Sent): void {
+  #trackFetch(call: SentFact): void {
     const attempt = this.#attemptBehind(call);
     if (attempt === undefined) return;
     attempt.fetches.push(call);
@@ -185,7 +191,7 @@ export class JobRecord {
   }
 
   /** Returns the request of another worker that a step serves. */
-  #fetchBehind(step: Origin): Sent | undefined {
+  #fetchBehind(step: Origin): SentFact | undefined {
     const request = requestBehind(this.run, step);
     return request?.kind === 'received' && request.call.node !== COORDINATOR ? request.call : undefined;
   }
@@ -219,7 +225,7 @@ export class JobRecord {
   }
 
   /** Applies a call such as `local.append` or `shared.rename` to our copy of the files. */
-  #trackFileUse(use: Used): void {
+  #trackFileUse(use: DeviceCallFact): void {
     const [store, method] = use.name.split('.');
     const args = Object.fromEntries(fieldsOf(use.args));
     const { to, bytes } = args;

@@ -1,9 +1,9 @@
 /* Finds a fault in a map attempt: in its input, in its calls of combine, or in the files that it wrote. */
 import { quote, type Finding } from '@lockstep/test-harness/explain';
 import { nameOf, startOf } from './attempts.ts';
-import { inWords } from './contents.ts';
+import { splitIntoWords } from './contents.ts';
 import type { Call } from './job.ts';
-import { isSameBag, without, type Account } from './pairs.ts';
+import { isSameBag, without, type PairFlow } from './pairs.ts';
 import type { Shuffle } from './shuffle.ts';
 import { combineRow, emitRow, listOf, mapRow, quoted, reduceRow, writeRow } from './stage-rows.ts';
 import { say, stage } from './words.ts';
@@ -28,7 +28,7 @@ export function mappedTwice(shuffle: Shuffle): Finding | undefined {
 }
 
 /** Finds a call of combine with a value that nobody emitted, or that an earlier call had merged already. */
-export function overdrawnCombine(shuffle: Shuffle, key: string): Finding | undefined {
+export function invalidCombineInput(shuffle: Shuffle, key: string): Finding | undefined {
   // In a reduce attempt, such a value may have come from any earlier stage.
   const mapper = shuffle.mappers.find(({ overdrawn }) => overdrawn.has(key));
   const { call, surplus = [] } = mapper?.overdrawn.get(key) ?? {};
@@ -126,8 +126,8 @@ export function leftOutOfCombine(shuffle: Shuffle, key: string): Finding | undef
 export function wrongFile(shuffle: Shuffle, key: string): Finding | undefined {
   const { reader, written } = shuffle;
   if (written === undefined || reader.compare(written, key) !== 'got') return undefined;
-  const differs = ({ attempt, after }: Account): boolean =>
-    !isSameBag(reader.read(shuffle.bytesOf(attempt)).get(key), inWords(after).get(key));
+  const differs = ({ attempt, after }: PairFlow): boolean =>
+    !isSameBag(reader.read(shuffle.bytesOf(attempt)).get(key), splitIntoWords(after).get(key));
   const mapper = shuffle.mappers.find(differs);
   if (mapper === undefined) return undefined;
 

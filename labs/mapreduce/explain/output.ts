@@ -10,7 +10,7 @@ import { nameOf } from './attempts.ts';
 import { damagedFile, describeFile, filesWithKey } from './files.ts';
 import type { File, JobRecord } from './job.ts';
 import { mappedTwice } from './map-stages.ts';
-import type { Account } from './pairs.ts';
+import type { PairFlow } from './pairs.ts';
 import { unmappedLine } from './records.ts';
 import { Shuffle } from './shuffle.ts';
 import { deliveryRow, reduceRow, writeRow } from './stage-rows.ts';
@@ -66,7 +66,7 @@ function wrongPartition(shuffle: Shuffle): Finding | undefined {
     mappers,
     reducer: { attempt: reducer },
   } = shuffle;
-  const emitterOf = (key: string): Account | undefined => mappers.find(({ before }) => before.has(key));
+  const emitterOf = (key: string): PairFlow | undefined => mappers.find(({ before }) => before.has(key));
   // A key that map never emitted was damaged on its way, and has no partition.
   const key = reducer.calls
     .map(({ argument }) => argument)

@@ -10,7 +10,7 @@ import type { Attempt, Combination, JobRecord } from './job.ts';
 export type Pairs = ReadonlyMap<string, readonly string[]>;
 
 /** What became of the pairs that an attempt began with. */
-export interface Account {
+export interface PairFlow {
   readonly attempt: Attempt;
   /** What map emitted, or what a reduce attempt had to fetch. */
   readonly before: Pairs;
@@ -24,17 +24,17 @@ export interface Account {
 }
 
 /** Returns the account of a map attempt. */
-export function accountOfMapper(job: JobRecord, attempt: Attempt): Account {
+export function pairFlowOfMapper(job: JobRecord, attempt: Attempt): PairFlow {
   const emitted = attempt.calls.flatMap(({ hasReturned, line }) => (hasReturned && line?.pairs) || []);
   return accountOf(job, attempt, byKey(emitted));
 }
 
 /** Returns the account of a reduce attempt that needs the output of these map attempts. */
-export function accountOfReducer(job: JobRecord, attempt: Attempt, mappers: readonly Account[]): Account {
+export function pairFlowOfReducer(job: JobRecord, attempt: Attempt, mappers: readonly PairFlow[]): PairFlow {
   return accountOf(job, attempt, joined(mappers.map(({ after }) => after)));
 }
 
-function accountOf(job: JobRecord, attempt: Attempt, before: Pairs): Account {
+function accountOf(job: JobRecord, attempt: Attempt, before: Pairs): PairFlow {
   const after = new Map(before);
   const overdrawn = new Map<string, { call: Combination; surplus: string[] }>();
   for (const call of attempt.combinations) {

@@ -1,8 +1,8 @@
 /* Finds a fault in a reduce attempt: in what it fetched, or in what it made of that. */
 import { quote, type Finding } from '@lockstep/test-harness/explain';
 import { assignmentOf, nameOf, startOf } from './attempts.ts';
-import { inWords } from './contents.ts';
-import { isSameBag, without, type Account } from './pairs.ts';
+import { splitIntoWords } from './contents.ts';
+import { isSameBag, without, type PairFlow } from './pairs.ts';
 import type { Shuffle } from './shuffle.ts';
 import { combineRow, deliveryRow, listOf, quoted, reduceRow, writeRow } from './stage-rows.ts';
 import { isEachTwice, outputOf } from './transfers.ts';
@@ -17,8 +17,8 @@ export function wrongDelivery(shuffle: Shuffle, key: string): Finding | undefine
   const isShort = without(written.get(key) ?? [], delivered.get(key) ?? []).length > 0;
   const explainsLoss = isShort && shuffle.missingOf(key).length > 0;
   if (!explainsLoss && reader.compare(delivered, key) !== 'got') return undefined;
-  const differs = ({ attempt, after }: Account): boolean =>
-    !isSameBag(shuffle.readDelivered(attempt).get(key), inWords(after).get(key));
+  const differs = ({ attempt, after }: PairFlow): boolean =>
+    !isSameBag(shuffle.readDelivered(attempt).get(key), splitIntoWords(after).get(key));
   const mapper = shuffle.emittersOf(key).find(differs);
   const values = { attempt: nameOf(reducer.attempt), key: quote(key), due: listOf(written.get(key) ?? []) };
   return {
@@ -52,7 +52,7 @@ export function fetchedTwice(shuffle: Shuffle, key: string): Finding | undefined
   return { summary: say('fetched twice', names), ...fetchEvidence(shuffle, mapper, key) };
 }
 
-function fetchEvidence(shuffle: Shuffle, mapper: Account | undefined, key: string): Finding {
+function fetchEvidence(shuffle: Shuffle, mapper: PairFlow | undefined, key: string): Finding {
   const { attempt: reducer } = shuffle.reducer;
   const write = mapper && writeRow(shuffle, mapper, key);
   const rows = [

@@ -4,7 +4,7 @@
  * For example, a worker sends no heartbeat during a long map task, so the coordinator gives the task to another worker.
  */
 import { DEFAULT_WORKER_TIMEOUT_MS } from '@lockstep/api';
-import { describeCall, factsOf, type Finding, type Sent } from '@lockstep/test-harness/explain';
+import { describeCall, factsOf, type Finding, type SentFact } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import { COORDINATOR } from '../src/boot.ts';
 import { assignmentOf, describeAttempt, startOf, type Rows } from './attempts.ts';
@@ -90,7 +90,7 @@ function callsBetween(
   job: JobRecord,
   { first, second }: Rerun,
   timeoutMs: number,
-): Record<'failed' | 'beforeSilence' | 'lastHeartbeat', Sent | undefined> {
+): Record<'failed' | 'beforeSilence' | 'lastHeartbeat', SentFact | undefined> {
   const worker = first.node;
   const fromMs = first.request.call.atMs;
   const toMs = second.request.atMs;
@@ -98,7 +98,7 @@ function callsBetween(
   const failed = calls.findLast((call) => [call.node, call.to].includes(worker) && hasFailed(call, toMs));
 
   // Any message to the coordinator is a heartbeat. If the coordinator pings its workers, so is a reply.
-  const isFromWorker = (call: Sent): boolean => call.node === worker || call.reply?.node === worker;
+  const isFromWorker = (call: SentFact): boolean => call.node === worker || call.reply?.node === worker;
   const heartbeats = calls.filter((call) => !isFetch(call) && isFromWorker(call));
   const beforeSilence = heartbeats.find(({ atMs }, i) => {
     const nextMs = heartbeats[i + 1]?.atMs ?? toMs;
@@ -108,7 +108,7 @@ function callsBetween(
 }
 
 /** Shows both attempts, and between them a call and what the coordinator stopped counting. */
-function describeRerun(job: JobRecord, { first, second }: Rerun, call: Sent | undefined): Rows {
+function describeRerun(job: JobRecord, { first, second }: Rerun, call: SentFact | undefined): Rows {
   const fromMs = first.request.atMs;
   const toMs = second.request.atMs;
   return [

@@ -3,15 +3,22 @@ import { factsOf } from '@lockstep/test-harness/explain';
 import { isFetch } from './calls.ts';
 import { PairReader } from './contents.ts';
 import type { Attempt, JobRecord, Task } from './job.ts';
-import { accountOfMapper, accountOfReducer, isSameBag, without, type Account, type Pairs } from './pairs.ts';
+import {
+  pairFlowOfMapper,
+  pairFlowOfReducer,
+  isSameBag,
+  without,
+  type PairFlow,
+  type Pairs,
+} from './pairs.ts';
 import { deliveriesTo, isVerbatim, outputOf, streamsOf, writtenBy, type Delivery } from './transfers.ts';
 
 /** The way of the pairs from the map attempts to one reduce attempt. */
 export class Shuffle {
   readonly job: JobRecord;
   /** One attempt at each map task. */
-  readonly mappers: readonly Account[];
-  readonly reducer: Account;
+  readonly mappers: readonly PairFlow[];
+  readonly reducer: PairFlow;
   /** What reduce got for each key of the task. A key on which reduce threw is rightly left out (§4.6). */
   readonly got: Pairs;
   readonly deliveries: readonly Delivery[];
@@ -28,8 +35,8 @@ export class Shuffle {
     this.deliveries = deliveriesTo(job, reducer);
     this.isComplete = hasAllFetches(job, reducer);
     const mappers = job.maps.flatMap((task) => this.#sourceOf(task, reducer) ?? []);
-    this.mappers = mappers.map((attempt) => accountOfMapper(job, attempt));
-    this.reducer = accountOfReducer(job, reducer, this.mappers);
+    this.mappers = mappers.map((attempt) => pairFlowOfMapper(job, attempt));
+    this.reducer = pairFlowOfReducer(job, reducer, this.mappers);
     this.got = valuesReduced(job, this.reducer);
 
     this.reader = new PairReader(this.reducer.before, this.got);
@@ -63,7 +70,7 @@ export class Shuffle {
   }
 
   /** Returns the map attempts that emitted a key. */
-  emittersOf(key: string): Account[] {
+  emittersOf(key: string): PairFlow[] {
     return this.mappers.filter(({ before }) => before.has(key));
   }
 
@@ -123,7 +130,7 @@ function hasAllFetches({ run }: JobRecord, { node, request, calls, fetches }: At
     .every((call) => own.has(call));
 }
 
-function valuesReduced(job: JobRecord, { attempt, before }: Account): Pairs {
+function valuesReduced(job: JobRecord, { attempt, before }: PairFlow): Pairs {
   const calls = attempt.task?.attempts.flatMap((one) => one.calls) ?? [];
   const badKeys = new Set(calls.filter((call) => !call.hasReturned).map((call) => call.argument));
   const keys = [...before.keys()].filter((key) => job.taskOf(key) === attempt.task && !badKeys.has(key));

@@ -1,10 +1,16 @@
 /* Describes each step on a key's way in one row, with the student's line that took it. */
-import { quote, stepOf, type Evidence, type Observed, type Stamp } from '@lockstep/test-harness/explain';
+import {
+  quote,
+  stepOf,
+  type Evidence,
+  type ObservationFact,
+  type Stamp,
+} from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import { nameOf } from './attempts.ts';
 import { excerptAt } from './contents.ts';
 import type { Call, Combination } from './job.ts';
-import type { Account } from './pairs.ts';
+import type { PairFlow } from './pairs.ts';
 import type { Shuffle } from './shuffle.ts';
 import { outputOf, writtenBy } from './transfers.ts';
 import { say } from './words.ts';
@@ -32,7 +38,11 @@ export function quoted(row: Row | undefined): Evidence | undefined {
 }
 
 /** The row names the attempt, so it leaves out the message behind the step. */
-function rowOf({ job }: Shuffle, step: Stamp & Pick<Observed<unknown>, 'lines'>, clause: Sentence): Row {
+function rowOf(
+  { job }: Shuffle,
+  step: Stamp & Pick<ObservationFact<unknown>, 'lines'>,
+  clause: Sentence,
+): Row {
   const { node, atMs, event, lines } = step;
   const fact = { kind: 'seen', node, atMs, event, lines };
   return { ...stepOf(job.run, fact, clause), source: lines?.[0] };
@@ -49,7 +59,7 @@ export function mapRow(shuffle: Shuffle, call: Call): Row {
 }
 
 /** Shows what a map attempt emitted for a key, at the last call that did so. */
-export function emitRow(shuffle: Shuffle, { attempt, before }: Account, key: string): Row | undefined {
+export function emitRow(shuffle: Shuffle, { attempt, before }: PairFlow, key: string): Row | undefined {
   const call = attempt.calls.findLast(({ hasReturned, line }) => hasReturned && line?.keys?.includes(key));
   const values = { attempt: nameOf(attempt), key: quote(key), values: listOf(before.get(key) ?? []) };
   return call && rowOf(shuffle, call, say('emitted', { ...values, node: call.node }));
@@ -67,7 +77,7 @@ export function combineRow(shuffle: Shuffle, call: Combination): Row {
 }
 
 /** Shows how a map attempt wrote a key. If we can't find the key, the row shows the attempt's last write. */
-export function writeRow(shuffle: Shuffle, { attempt }: Account, key?: string): Row | undefined {
+export function writeRow(shuffle: Shuffle, { attempt }: PairFlow, key?: string): Row | undefined {
   const { node } = attempt;
   const files = outputOf(shuffle.job, attempt);
   for (const file of files) {
@@ -82,7 +92,11 @@ export function writeRow(shuffle: Shuffle, { attempt }: Account, key?: string): 
 }
 
 /** Shows how much of a map attempt's file reached the reduce attempt. */
-export function deliveryRow(shuffle: Shuffle, { attempt }: Account, key: string): Row | Sentence | undefined {
+export function deliveryRow(
+  shuffle: Shuffle,
+  { attempt }: PairFlow,
+  key: string,
+): Row | Sentence | undefined {
   const { node } = shuffle.reducer.attempt;
   const deliveries = shuffle.deliveriesFrom(attempt);
   const withKey = deliveries.findLast(

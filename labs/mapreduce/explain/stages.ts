@@ -9,13 +9,13 @@ import { nameOf } from './attempts.ts';
 import type { Shuffle } from './shuffle.ts';
 import { deliveryRow, emitRow, listOf, reduceRow, writeRow } from './stage-rows.ts';
 import { say } from './words.ts';
-import { overdrawnCombine, emittedAfterLastWrite, leftOutOfCombine, wrongFile } from './map-stages.ts';
+import { invalidCombineInput, emittedAfterLastWrite, leftOutOfCombine, wrongFile } from './map-stages.ts';
 import { wrongDelivery, neverFetched, fetchedTwice, wrongGrouping } from './reduce-stages.ts';
 
 /** Tries each stage in order. Returns nothing if the record proves none of them. */
 export function wrongStage(shuffle: Shuffle, key: string): Finding | undefined {
   return (
-    overdrawnCombine(shuffle, key) ??
+    invalidCombineInput(shuffle, key) ??
     emittedAfterLastWrite(shuffle, key) ??
     leftOutOfCombine(shuffle, key) ??
     wrongFile(shuffle, key) ??

@@ -1,10 +1,10 @@
 /* Collects the bytes that a map attempt left on its disk, and those that reached a reduce attempt. */
-import { membersOf, type Sent, type Used } from '@lockstep/test-harness/explain';
+import { membersOf, type SentFact, type DeviceCallFact } from '@lockstep/test-harness/explain';
 import type { Attempt, File, JobRecord } from './job.ts';
 
 /** Data that reached a reduce attempt, in the reply to a fetch or from its own disk. */
 export interface Delivery {
-  readonly call: Sent | Used;
+  readonly call: SentFact | DeviceCallFact;
   /** The file that was read for it. */
   readonly file: File | undefined;
   readonly bytes: Uint8Array;

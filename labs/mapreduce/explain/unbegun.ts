@@ -1,12 +1,12 @@
-import type { UnbegunFinder } from '@lockstep/test-harness/explain';
-import type { Seen } from '../src/seen.ts';
+import type { UnstartedWorkFinder } from '@lockstep/test-harness/explain';
+import type { MapReduceObservation } from '../src/seen.ts';
 import { say } from './words.ts';
 
 /** The tests that can't pass without backup tasks (§3.6). */
 const NEED_BACKUPS = ['C/backup-tasks', 'C/stuck-record'];
 
 /** Recognizes a coordinator that starts no backup tasks yet: no line and no key of the last job was begun twice. */
-export const unbegun: UnbegunFinder<unknown, Seen> = () => {
+export const unbegun: UnstartedWorkFinder<unknown, MapReduceObservation> = () => {
   let begun: string[] = [];
   return {
     observe(seen) {

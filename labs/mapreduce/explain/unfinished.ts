@@ -7,7 +7,7 @@
 import { MAX_TASK_FAILURES } from '@lockstep/api';
 import { describeCall, factsOf, hasString, largestFirst, lastHandover } from '@lockstep/test-harness/explain';
 import { lostReplies, membersOf, noteAt, observationsOf, outcomesOf } from '@lockstep/test-harness/explain';
-import { quote, stalledCalls, type Finding, type Sent } from '@lockstep/test-harness/explain';
+import { quote, stalledCalls, type Finding, type SentFact } from '@lockstep/test-harness/explain';
 import { COORDINATOR } from '../src/boot.ts';
 import { describeAttempt, nameOf, startOf } from './attempts.ts';
 import { hasFailed, isFetch } from './calls.ts';
@@ -61,7 +61,7 @@ function lastCoordinatorMessage(run: Run, sinceMs: number): Finding['decision'] 
 }
 
 /** Returns the fetches from one worker since the last that succeeded. Retries may be seconds apart. */
-function failureStreak(run: Run, lastFailure: Sent | undefined): Sent[] {
+function failureStreak(run: Run, lastFailure: SentFact | undefined): SentFact[] {
   const fetches = factsOf(run, 'sent').filter((call) => isFetch(call) && call.to === lastFailure?.to);
   const lastSuccess = fetches.findLastIndex((call) => !hasFailed(call, Infinity));
   return fetches.slice(lastSuccess + 1);
@@ -83,7 +83,7 @@ function keepsThrowing(job: JobRecord): Finding | undefined {
 }
 
 /** Finds the worker that gets most of these fetches, and checks whether it has lost its map output. */
-function keepsFetching(job: JobRecord, fetches: readonly Sent[]): Finding | undefined {
+function keepsFetching(job: JobRecord, fetches: readonly SentFact[]): Finding | undefined {
   const { run } = job;
   const [retries] = largestFirst(fetches, ({ to }) => to);
   if (retries === undefined || retries.length < MIN_RETRIES) return undefined;

@@ -1,13 +1,13 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Occurrence } from '@lockstep/test-harness/suite';
-import type { Seen } from '../src/seen.ts';
+import type { MapReduceObservation } from '../src/seen.ts';
 import { broken, type Property } from '../src/words.ts';
 
 /**
  * Each output is committed once, by an atomic rename, and never changes afterwards (paper §3.3). A reader may use the
  * file as soon as it exists.
  */
-export function commit(): Judge<Seen> {
+export function commit(): Judge<MapReduceObservation> {
   const committed = new Map<string, Occurrence & { readonly by: NodeId }>();
   let folder = '';
   return {

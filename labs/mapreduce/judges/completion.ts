@@ -1,6 +1,6 @@
 import { outputPath } from '@lockstep/api';
 import type { Judge } from '@lockstep/test-harness/suite';
-import type { Seen } from '../src/seen.ts';
+import type { MapReduceObservation } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
 
 /**
@@ -9,7 +9,7 @@ import { broken, say, type Property } from '../src/words.ts';
  *
  * @param isWhole if false, only the coordinator's final state is checked, not its counts.
  */
-export function completion(isWhole: boolean): Judge<Seen> {
+export function completion(isWhole: boolean): Judge<MapReduceObservation> {
   let outputs: readonly { readonly path: string; readonly text: string }[] = [];
   let isOver = false;
   const committed = new Set<string>();

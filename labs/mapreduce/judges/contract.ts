@@ -1,7 +1,7 @@
 import type { JobProgress } from '@lockstep/api';
 import { misused } from '@lockstep/test-harness/suite';
 import type { Judge, Sentence } from '@lockstep/test-harness/suite';
-import type { JobPosted, Seen } from '../src/seen.ts';
+import type { JobPosted, MapReduceObservation } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
 
 /**
@@ -10,7 +10,7 @@ import { broken, say, type Property } from '../src/words.ts';
  *
  * @param isWhole if false, only the basic rules apply, so that code with a rudimentary `progress()` can pass.
  */
-export function contract(isWhole: boolean): Judge<Seen> {
+export function contract(isWhole: boolean): Judge<MapReduceObservation> {
   let job: JobPosted | undefined;
   let last: JobProgress | undefined;
   let boot = 0;

@@ -1,5 +1,5 @@
 import type { Judge } from '@lockstep/test-harness/suite';
-import type { JobPosted, Seen } from '../src/seen.ts';
+import type { JobPosted, MapReduceObservation } from '../src/seen.ts';
 import { broken, type Property } from '../src/words.ts';
 
 /**
@@ -9,7 +9,7 @@ import { broken, type Property } from '../src/words.ts';
  * @param isWhole if false, counters are checked only on success, and only in the coordinator's first boot.
  * @param isEveryJob if true, "first boot" means the first in each job rather than the first in the run.
  */
-export function counters(isWhole: boolean, isEveryJob = false): Judge<Seen> {
+export function counters(isWhole: boolean, isEveryJob = false): Judge<MapReduceObservation> {
   let job: JobPosted | undefined;
   let firstBoot: number | undefined;
   return {

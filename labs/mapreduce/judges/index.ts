@@ -1,5 +1,5 @@
 import type { Judge } from '@lockstep/test-harness/suite';
-import type { Seen } from '../src/seen.ts';
+import type { MapReduceObservation } from '../src/seen.ts';
 import { commit } from './commit.ts';
 import { completion } from './completion.ts';
 import { contract } from './contract.ts';
@@ -13,7 +13,7 @@ import { validity } from './validity.ts';
  * @param isWhole if true, `progress()` must follow the whole contract at every moment.
  * @param isEveryJob if true, the final counters of every job are checked, not only those of a run's first job.
  */
-export function judges(isWhole = false, isEveryJob = false): readonly Judge<Seen>[] {
+export function judges(isWhole = false, isEveryJob = false): readonly Judge<MapReduceObservation>[] {
   return [
     contract(isWhole),
     validity(),

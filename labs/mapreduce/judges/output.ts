@@ -1,6 +1,6 @@
 import { outputPath } from '@lockstep/api';
 import type { Judge, Violation } from '@lockstep/test-harness/suite';
-import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
+import type { FileChanged, JobPosted, MapReduceObservation } from '../src/seen.ts';
 import { quoted } from '../src/text.ts';
 import { broken, type Property } from '../src/words.ts';
 
@@ -11,7 +11,7 @@ const CONTEXT = 30;
  * Checks each output as it's committed. If map and reduce are deterministic, it must match a sequential run byte for
  * byte. Otherwise it must be an output that some sequential run could produce (paper §3.3).
  */
-export function output(): Judge<Seen> {
+export function output(): Judge<MapReduceObservation> {
   let job: JobPosted | undefined;
   /** The first output that only lacks lines. They may still turn up in another output, which says more. */
   let incomplete: Violation | undefined;

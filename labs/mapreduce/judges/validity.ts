@@ -1,10 +1,10 @@
 import type { Judge } from '@lockstep/test-harness/suite';
-import type { Seen } from '../src/seen.ts';
+import type { MapReduceObservation } from '../src/seen.ts';
 import { quoted } from '../src/text.ts';
 import { broken, type Property } from '../src/words.ts';
 
 /** Map must get whole records, not ones that were cut at the end of a split or a block. */
-export function validity(): Judge<Seen> {
+export function validity(): Judge<MapReduceObservation> {
   let records = new Map<string, ReadonlySet<string>>();
   return {
     property: 'whole records' satisfies Property,

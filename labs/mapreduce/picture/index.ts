@@ -1,22 +1,30 @@
 import type { NodeId } from '@lockstep/api';
-import { few, gistOf, inGrid, label, lastOf, leftOut, wires } from '@lockstep/test-harness/explain';
-import type { Arrow, Chip, Loose, Painter, Piece, Point, Scene } from '@lockstep/test-harness/explain';
+import {
+  pickNodes,
+  summarizeMessage,
+  inGrid,
+  label,
+  lastOf,
+  leftOut,
+  wires,
+} from '@lockstep/test-harness/explain';
+import type { Arrow, Chip, UnplacedChip, Painter, Piece, Point, Scene } from '@lockstep/test-harness/explain';
 import { COORDINATOR } from '../src/boot.ts';
-import type { Seen } from '../src/seen.ts';
-import type { Peeked } from '../src/peeks.ts';
+import type { MapReduceObservation } from '../src/seen.ts';
+import type { TraceObservation } from '../src/trace-observations.ts';
 import { runningOn, Tasks, type Attempt, type Task, type Worker } from './tasks.ts';
 import { say } from './words.ts';
 
 const WIDTH = 480;
 const HEIGHT = 420;
-const MOST_WORKERS = 8;
+const MAX_WORKERS = 8;
 const RADIUS = 22;
 /** The tasks of a phase that fit beside the coordinator. */
-const MOST_TASKS = 8;
+const MAX_TASKS = 8;
 const STORE = { x: 4, y: 356, width: 472, height: 60 };
 
 /** Draws the coordinator with its tasks, the workers with their attempts and files, and the job's output. */
-export function picture(scene: Scene): Painter<Seen | Peeked> {
+export function picture(scene: Scene): Painter<MapReduceObservation | TraceObservation> {
   const tasks = new Tasks(scene);
   const isSmall = scene.servers.length <= 3;
   const rankOf = (node: NodeId): number =>
@@ -32,9 +40,9 @@ export function picture(scene: Scene): Painter<Seen | Peeked> {
     width: WIDTH,
     height: HEIGHT,
     see: (fact) => tasks.see(fact),
-    label: (message) => gistOf(message, 'task'),
+    label: (message) => summarizeMessage(message, 'task'),
     draw() {
-      const workers = few(scene, scene.servers, MOST_WORKERS, rankOf);
+      const workers = pickNodes(scene, scene.servers, MAX_WORKERS, rankOf);
       const placeOf = (node: NodeId): Point => placeAmong(workers, node);
       return [
         ...(isSmall ? wires([COORDINATOR, ...workers]) : []),
@@ -60,7 +68,7 @@ function isDone({ split, attempts, isCommitted }: Task): boolean {
     : split.records === 0 || attempts.some(({ state }) => state === 'ended');
 }
 
-function chipOf(task: Task): Loose {
+function chipOf(task: Task): UnplacedChip {
   const { name, path, split, attempts } = task;
   const facts = { task: name, path, attempts: attempts.length };
   const isRunning = attempts.some(({ state }) => state === 'running');
@@ -76,9 +84,9 @@ function chipOf(task: Task): Loose {
 }
 
 /** A large job shows its tasks from the first one that isn't done. */
-function windowOf(all: readonly Task[]): Loose[] {
+function windowOf(all: readonly Task[]): UnplacedChip[] {
   const first = all.findIndex((task) => !isDone(task));
-  return all.slice(Math.max(0, Math.min(first, all.length - MOST_TASKS))).map(chipOf);
+  return all.slice(Math.max(0, Math.min(first, all.length - MAX_TASKS))).map(chipOf);
 }
 
 function coordinatorPieces(scene: Scene, { maps, reduces, progress }: Tasks): Piece[] {
@@ -142,7 +150,7 @@ function workerPieces(scene: Scene, node: NodeId, worker: Worker, { x, y }: Poin
     .filter(({ task, state }) => task.split !== undefined && state === 'ended')
     .slice(-30);
   const isDown = scene.isDown(node);
-  const fileChips = files.map((attempt): Loose => {
+  const fileChips = files.map((attempt): UnplacedChip => {
     const text = attempt.task.name;
     const title = say('mapped here', { node, task: text });
     return {
@@ -205,7 +213,7 @@ function fetchArrow(id: string, from: Point, to: Point): Arrow {
 
 function outputPieces(scene: Scene, { reduces }: Tasks): Piece[] {
   const blamed = scene.hasFailed ? scene.violation?.phrase?.values['path'] : undefined;
-  const chips = reduces.map(({ name, path, isCommitted }): Loose => ({
+  const chips = reduces.map(({ name, path, isCommitted }): UnplacedChip => ({
     id: `output ${name}`,
     text: path.slice(path.lastIndexOf('/') + 1),
     title: path,

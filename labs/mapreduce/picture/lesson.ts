@@ -2,8 +2,8 @@ import { label, wires } from '@lockstep/test-harness/explain';
 import type { Painter, Piece, Point, Scene, Token } from '@lockstep/test-harness/explain';
 import lab from '../lab.ts';
 import { COORDINATOR } from '../src/boot.ts';
-import type { Peeked } from '../src/peeks.ts';
-import type { JobPosted, Seen } from '../src/seen.ts';
+import type { TraceObservation } from '../src/trace-observations.ts';
+import type { JobPosted, MapReduceObservation } from '../src/seen.ts';
 import { runningOn, Tasks, type Task, type Worker } from './tasks.ts';
 
 const MIDDLE = 225;
@@ -47,7 +47,7 @@ function filePieces({ maps, workers }: Tasks, lines: readonly string[], i: numbe
 }
 
 /** Draws a word count: the files, what each worker is doing and has on its disk, and the result. */
-function picture(scene: Scene): Painter<Seen | Peeked> {
+function picture(scene: Scene): Painter<MapReduceObservation | TraceObservation> {
   const tasks = new Tasks(scene);
   const fetching = new Set<string>();
   let job: Pick<JobPosted, 'records' | 'expected'> = { records: {}, expected: [] };

@@ -1,9 +1,9 @@
 import { outputPath, type Job, type JobProgress, type NodeId } from '@lockstep/api';
 import type { Fact, Scene } from '@lockstep/test-harness/explain';
 import { makeApp } from '../src/apps.ts';
-import type { JobPosted, Seen } from '../src/seen.ts';
+import type { JobPosted, MapReduceObservation } from '../src/seen.ts';
 import { partitionOf, splitsOf } from '../src/sequential.ts';
-import type { Peeked } from '../src/peeks.ts';
+import type { TraceObservation } from '../src/trace-observations.ts';
 import { say } from './words.ts';
 
 /** A map task or a reduce task. */
@@ -58,7 +58,7 @@ export class Tasks {
   }
 
   /** Returns true if the state may have changed. */
-  see(fact: Fact<Seen | Peeked>): boolean {
+  see(fact: Fact<MapReduceObservation | TraceObservation>): boolean {
     const worker = this.workers.get(fact.node);
     if (fact.kind === 'seen') return this.#observe(fact.node, fact.seen, worker);
     if (worker === undefined) return false;
@@ -81,7 +81,7 @@ export class Tasks {
     return true;
   }
 
-  #observe(node: NodeId, seen: Seen | Peeked, worker: Worker | undefined): boolean {
+  #observe(node: NodeId, seen: MapReduceObservation | TraceObservation, worker: Worker | undefined): boolean {
     if (seen.kind === 'job-posted') this.#post(seen);
     else if (seen.kind === 'posting') this.#plan(seen);
     else if (seen.kind === 'progressed') this.#progress(seen.progress);
@@ -116,7 +116,7 @@ export class Tasks {
   }
 
   /** Each machine reads the job when it boots. */
-  #plan({ job, app }: Peeked & { kind: 'posting' }): void {
+  #plan({ job, app }: TraceObservation & { kind: 'posting' }): void {
     if (this.reduces.length > 0 || this.#posted?.output !== job.output) return;
     this.#split(job, this.#posted);
     const count = job.reduceTasks;
@@ -173,7 +173,7 @@ export class Tasks {
       this.#scene.reach('backup-task');
   }
 
-  #commit({ path, by, content }: Seen & { kind: 'file-changed' }): void {
+  #commit({ path, by, content }: MapReduceObservation & { kind: 'file-changed' }): void {
     const task = this.reduces.find((one) => one.path === path);
     if (task === undefined) return;
     if (task.isCommitted !== true) this.#scene.tell(say('commits', { node: by, path }), 'good');

@@ -8,8 +8,8 @@ import type { Driver } from './driver.ts';
 import { makeStore, watchAppended } from './file-stores.ts';
 import { HeldBytes } from './held-bytes.ts';
 import { instrument } from './instrument.ts';
-import type { Posting } from './job-board.ts';
-import type { Seen } from './seen.ts';
+import type { JobSpec } from './job-board.ts';
+import type { MapReduceObservation } from './seen.ts';
 import { say } from './words.ts';
 
 /** The machine on which the coordinator runs. */
@@ -18,9 +18,9 @@ export const COORDINATOR = 'c';
 /**
  * Waits for a job, then starts the implementation's coordinator or worker. Until then, the machine counts as booting.
  */
-export async function boot(context: BootContext<Seen>): Promise<Driver> {
+export async function boot(context: BootContext<MapReduceObservation>): Promise<Driver> {
   const factories = readFactories(context.exports);
-  const board = context.deps.board as { read(args: undefined): Promise<Posting> };
+  const board = context.deps.board as { read(args: undefined): Promise<JobSpec> };
   const posting = await board.read(undefined);
   return context.role === 'coordinator'
     ? startCoordinator(context, factories, posting)
@@ -28,9 +28,9 @@ export async function boot(context: BootContext<Seen>): Promise<Driver> {
 }
 
 async function startCoordinator(
-  context: BootContext<Seen>,
+  context: BootContext<MapReduceObservation>,
   factories: MapReduce,
-  posting: Posting,
+  posting: JobSpec,
 ): Promise<CoordinatorDriver> {
   const shared = openStore(context, posting, 'shared');
   const made: unknown = await factories.coordinator(context.host, posting.job, Object.freeze({ shared }));
@@ -38,9 +38,9 @@ async function startCoordinator(
 }
 
 async function startWorker(
-  context: BootContext<Seen>,
+  context: BootContext<MapReduceObservation>,
   factories: MapReduce,
-  posting: Posting,
+  posting: JobSpec,
 ): Promise<WorkerDriver> {
   const { host, boot: bootNumber } = context;
   const { memoryBytes, pace, recordMs = 0, keyMs = 0 } = posting;
@@ -66,7 +66,11 @@ async function startWorker(
   return new WorkerDriver(fitting<MapReduceWorker>(made, 'worker', 'status'), context, speed, held);
 }
 
-function openStore(context: BootContext<Seen>, { blockBytes }: Posting, name: 'shared' | 'local'): FileStore {
+function openStore(
+  context: BootContext<MapReduceObservation>,
+  { blockBytes }: JobSpec,
+  name: 'shared' | 'local',
+): FileStore {
   const store = makeStore(context.deps[name], blockBytes?.[name]);
   if (blockBytes === undefined) return store;
   return watchAppended(store, (path) =>

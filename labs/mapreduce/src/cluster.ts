@@ -14,24 +14,30 @@ import {
   type Sentence,
 } from '@lockstep/test-harness/suite';
 import { textOf } from '@lockstep/test-harness/suite';
-import type { Undone, Violation } from '@lockstep/test-harness/suite';
+import type { PendingWork, Violation } from '@lockstep/test-harness/suite';
 import { makeApp } from './apps.ts';
 import { COORDINATOR } from './boot.ts';
 import type { Driver } from './driver.ts';
 import { BLOCK_BYTES } from './file-stores.ts';
 import type { Held } from './held-bytes.ts';
-import type { Posting } from './job-board.ts';
+import type { JobSpec } from './job-board.ts';
 import { asLabDevices } from './lab-devices.ts';
 import type { LabDevices } from './lab-devices.ts';
 import * as N from './numbers.ts';
 import { recordsOf, runSequentially } from './sequential.ts';
-import type { Input, Sequential } from './sequential.ts';
-import { countedAbsentees, describeProgress, lingeringWorker, unendedJob, type JobState } from './undone.ts';
+import type { Input, SequentialResult } from './sequential.ts';
+import {
+  staleWorkerCount,
+  describeProgress,
+  lingeringWorker,
+  unfinishedJob,
+  type JobState,
+} from './undone.ts';
 import type { Watch } from './watch.ts';
 import { broken, say } from './words.ts';
 
 /** A test's job. Anything that most tests don't care about has a default. */
-export type JobOptions = Omit<Posting, 'job'> & {
+export type JobOptions = Omit<JobSpec, 'job'> & {
   readonly inputs: readonly Input[];
   readonly job?: Partial<Job>;
   /** If true, the job doesn't set a split size or a worker timeout, so the implementation's defaults apply. */
@@ -69,7 +75,7 @@ export interface SettleOptions {
 }
 
 /** The expected result of a job. */
-export interface Expected extends Sequential {
+export interface ExpectedResult extends SequentialResult {
   /** The total time of its map calls and of its reduce calls, in ms. */
   readonly mapMs: number;
   readonly reduceMs: number;
@@ -94,7 +100,7 @@ export class Cluster extends BaseCluster<Driver> {
   #jobs = 0;
   #replacements = 0;
   /** The keys in each output of the latest job. */
-  #keys: Sequential['keys'] = [];
+  #keys: SequentialResult['keys'] = [];
 
   constructor(world: ScriptWorld<Driver>, watch: Watch) {
     super(world);
@@ -113,7 +119,7 @@ export class Cluster extends BaseCluster<Driver> {
   }
 
   /** Posts a job: creates its inputs and announces it to the machines. The default is a small word count. */
-  post(given: Partial<JobOptions> = {}): Expected {
+  post(given: Partial<JobOptions> = {}): ExpectedResult {
     const options = {
       ...(given.inputs === undefined ? SMALL_JOB : { app: SMALL_JOB.app, inputs: [] }),
       ...given,
@@ -171,7 +177,11 @@ export class Cluster extends BaseCluster<Driver> {
    *
    * @param drawn the numbers that make this job unusual. Failure messages list the nonzero numbers.
    */
-  launch(options: JobOptions, workers: readonly NodeId[], drawn: Readonly<Record<string, number>>): Expected {
+  launch(
+    options: JobOptions,
+    workers: readonly NodeId[],
+    drawn: Readonly<Record<string, number>>,
+  ): ExpectedResult {
     this.stop();
     const id = `Big_job-${this.#jobs + 1}`;
     const output = outputFolder(this.#jobs + 1);
@@ -323,18 +333,18 @@ export class Cluster extends BaseCluster<Driver> {
     const without = workers.filter((node) => away.includes(node) || !this.world.isUp(node));
     const present = [COORDINATOR, ...workers.filter((node) => !without.includes(node))];
     if (!this.isOver)
-      await this.world.quiet({ without, withinMs, undone: () => unendedJob(this.#stateOf(present)) });
+      await this.world.quiet({ without, withinMs, undone: () => unfinishedJob(this.#stateOf(present)) });
     if (!mayFail) this.#rejectFailure();
     await this.world.quiet({ without, withinMs: exitMs, undone: () => this.undone(present) });
   }
 
-  protected override undone(present: readonly NodeId[]): Undone | undefined {
+  protected override undone(present: readonly NodeId[]): PendingWork | undefined {
     // Only the coordinator hands out tasks, and knows that the job is over.
     if (!present.includes(COORDINATOR)) return undefined;
     const state = this.#stateOf(present);
     const showsProgress = this.world.settings['showsProgress'] === true;
     return (
-      unendedJob(state) ?? lingeringWorker(state) ?? (showsProgress ? countedAbsentees(state) : undefined)
+      unfinishedJob(state) ?? lingeringWorker(state) ?? (showsProgress ? staleWorkerCount(state) : undefined)
     );
   }
 

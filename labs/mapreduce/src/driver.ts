@@ -3,7 +3,7 @@ import type { BootContext, Sentence } from '@lockstep/test-harness/suite';
 import { inspector } from '@lockstep/test-harness/services';
 import { textOf } from '@lockstep/test-harness/suite';
 import type { Held, HeldBytes } from './held-bytes.ts';
-import type { Seen } from './seen.ts';
+import type { MapReduceObservation } from './seen.ts';
 import { say } from './words.ts';
 
 /** The lab's handle on one boot of a machine. */
@@ -14,11 +14,11 @@ export class CoordinatorDriver {
   readonly role = 'coordinator';
   progress: JobProgress | undefined;
   readonly #coordinator: Coordinator;
-  readonly #context: BootContext<Seen>;
+  readonly #context: BootContext<MapReduceObservation>;
   readonly #inspect: () => void;
   #shown = '';
 
-  constructor(coordinator: Coordinator, context: BootContext<Seen>) {
+  constructor(coordinator: Coordinator, context: BootContext<MapReduceObservation>) {
     this.#coordinator = coordinator;
     this.#inspect = inspector(coordinator, context.show);
     this.#context = context;
@@ -37,7 +37,7 @@ export class CoordinatorDriver {
       const what = error instanceof Error ? error.message : 'progress() gave something that cannot be copied';
       return this.#context.observe({ kind: 'misused', what });
     }
-    const lacking = lackingProgress(progress);
+    const lacking = describeInvalidProgress(progress);
     if (lacking !== undefined)
       return this.#context.observe({
         kind: 'misused',
@@ -95,12 +95,17 @@ export class WorkerDriver {
   readonly role = 'worker';
   isFinished = false;
   readonly #worker: MapReduceWorker;
-  readonly #context: BootContext<Seen>;
+  readonly #context: BootContext<MapReduceObservation>;
   readonly #speed: { pace: number };
   readonly #held: HeldBytes;
   readonly #inspect: () => void;
 
-  constructor(worker: MapReduceWorker, context: BootContext<Seen>, speed: { pace: number }, held: HeldBytes) {
+  constructor(
+    worker: MapReduceWorker,
+    context: BootContext<MapReduceObservation>,
+    speed: { pace: number },
+    held: HeldBytes,
+  ) {
     this.#worker = worker;
     this.#context = context;
     this.#speed = speed;
@@ -131,7 +136,7 @@ export class WorkerDriver {
 }
 
 /** Describes what's wrong with the shape of a progress object, if anything. */
-export function lackingProgress(progress: unknown): string | undefined {
+export function describeInvalidProgress(progress: unknown): string | undefined {
   if (typeof progress !== 'object' || progress === null) return 'it is no object';
   const { state, map, reduce, inputBytes, counters, skipped, workers } = progress as Record<string, unknown>;
   if (state !== 'running' && state !== 'succeeded' && state !== 'failed')

@@ -1,6 +1,6 @@
 import { labrpc } from '@lockstep/test-harness/faults';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
-import type { Cluster, Expected } from './cluster.ts';
+import type { Cluster, ExpectedResult } from './cluster.ts';
 import { untilTask } from './until-task.ts';
 import { broken } from './words.ts';
 
@@ -8,7 +8,7 @@ import { broken } from './words.ts';
 const MAPPED_MS = 3_000;
 
 /** Posts a job with a three-line file, one map task and one reduce task. */
-function postSmallJob(cluster: Cluster): Expected {
+function postSmallJob(cluster: Cluster): ExpectedResult {
   const inputs = [{ path: 'in/0', text: 'to be\nor not\nto be\n' }];
   return cluster.post({ app: 'indexer', inputs, job: { reduceTasks: 1 } });
 }

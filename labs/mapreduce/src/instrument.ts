@@ -1,12 +1,12 @@
 import type { Application, Json, MapContext, ReduceContext } from '@lockstep/api';
-import { textOfValue } from './peeks.ts';
-import type { Seen } from './seen.ts';
+import { textOfValue } from './trace-observations.ts';
+import type { MapReduceObservation } from './seen.ts';
 
 /** The hooks that observe an application and make it take time. */
 export interface Instruments {
-  readonly observe: (seen: Seen) => void;
+  readonly observe: (seen: MapReduceObservation) => void;
   /** Reports to the advisory judges. */
-  readonly peek?: ((seen: Seen) => void) | undefined;
+  readonly peek?: ((seen: MapReduceObservation) => void) | undefined;
   readonly sleep: (ms: number, name: string) => Promise<void>;
   readonly recordMs: (line: string) => number;
   readonly keyMs: (key: string) => number;

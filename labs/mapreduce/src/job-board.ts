@@ -4,7 +4,7 @@ import type { AppName } from './apps.ts';
 import type { JobPosted } from './seen.ts';
 
 /** A test's job and its application's behaviour, as plain data for all machines. */
-export interface Posting {
+export interface JobSpec {
   readonly job: Job;
   readonly app: AppName;
   /**
@@ -25,7 +25,7 @@ export interface Posting {
 export class JobBoard implements Device {
   readonly waits = ['read'] as const;
   readonly handlers: Device['handlers'];
-  #posting: Posting | undefined;
+  #posting: JobSpec | undefined;
   #waiting: DeferredAnswer[] = [];
   #world: DeviceWorld | undefined;
 
@@ -48,7 +48,7 @@ export class JobBoard implements Device {
     this.#posting = undefined;
   }
 
-  post(posting: Posting, seen: JobPosted): void {
+  post(posting: JobSpec, seen: JobPosted): void {
     this.#posting = posting;
     this.#world?.observe(seen);
     for (const answer of this.#waiting) answer.answer(posting);

@@ -22,7 +22,7 @@ export const STEADY_CALLS = 20;
 export const SPLIT_BYTES = 600;
 
 /** Extends a time limit in proportion to the worker timeout, if the timeout is longer than usual. */
-export function stretch(ms: number, timeoutMs: number): number {
+export function scaleTimeLimit(ms: number, timeoutMs: number): number {
   return Math.ceil(ms * Math.max(1, timeoutMs / WORKER_TIMEOUT_MS));
 }
 

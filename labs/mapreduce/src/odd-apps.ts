@@ -38,7 +38,7 @@ const KEYS: readonly string[] = [
 ];
 
 /** The most pairs that one record produces. */
-const MOST_PAIRS = 20;
+const MAX_PAIRS = 20;
 
 /** The most keys that an odd application uses. */
 export const ODD_KEYS = KEYS.length;
@@ -64,7 +64,7 @@ const at = <T>(items: readonly T[], place: number, other: T): T => items[place %
 export const odd = (): Application => ({
   map(line, { emit, count }) {
     const [number = '', ...words] = line.split(' ');
-    for (const [i, word] of words.slice(0, MOST_PAIRS).entries())
+    for (const [i, word] of words.slice(0, MAX_PAIRS).entries())
       emit(at(KEYS, Number(number) + i * word.length, ''), at(VALUES, word.length + i, null));
     count('pairs', words.length);
   },

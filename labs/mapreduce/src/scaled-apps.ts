@@ -7,10 +7,10 @@ import type { Machine } from './odd-apps.ts';
  */
 
 /** Map always throws on a record with this text, after it has emitted its pairs. */
-export const POISON = 'poison';
+export const MAP_POISON = 'poison';
 
 /** Reduce always throws on a key that starts with this. */
-export const VENOM = 'venom';
+export const REDUCE_POISON = 'venom';
 
 /** Map throws on a record with this text once on each machine. */
 export const FLAKY = 'flaky';
@@ -58,7 +58,7 @@ export const scaled = ({ failures }: Machine): Application => {
       if (text === COUNTED) {
         for (const by of [LARGE_COUNT, 0, -1]) count(key, by);
       }
-      if (text === POISON) throw new Error('this record is bad');
+      if (text === MAP_POISON) throw new Error('this record is bad');
       if (text !== FLAKY || failures === 0 || failed.has(line)) return;
       failed.add(line);
       throw new Error('this record is bad for now');
@@ -68,7 +68,7 @@ export const scaled = ({ failures }: Machine): Application => {
       write(`${key} ${all} ${sum}`);
       for (const text of texts) write(text);
       count('keys');
-      if (key.startsWith(VENOM)) throw new Error('this key is bad');
+      if (key.startsWith(REDUCE_POISON)) throw new Error('this key is bad');
     },
   };
 };

@@ -3,18 +3,18 @@ import type { Lead, Stall } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 
 /** What this lab's judges observe: files, calls of the application, and the status of the coordinator and workers. */
-export type Seen =
+export type MapReduceObservation =
   | JobPosted
   | FileChanged
-  | Mapping
-  | Mapped
-  | Reducing
+  | MapCalled
+  | MapReturned
+  | ReduceCalled
   | ReduceArguments
-  | Combined
-  | Reduced
-  | Progressed
+  | CombineReturned
+  | ReduceReturned
+  | ProgressChanged
   | WorkerFinished
-  | Misused;
+  | ContractViolated;
 
 /** The script has posted a job. */
 export interface JobPosted {
@@ -46,23 +46,23 @@ export interface FileChanged {
 }
 
 /** The application's map was called with a record. `Mapped` follows when it returns. */
-export interface Mapping {
+export interface MapCalled {
   readonly kind: 'mapping';
   readonly path: string;
   readonly line: string;
 }
-export interface Mapped {
+export interface MapReturned {
   readonly kind: 'mapped';
   readonly path: string;
   readonly line: string;
 }
 
 /** The application's reduce was called with a key. `Reduced` follows when it returns. */
-export interface Reducing {
+export interface ReduceCalled {
   readonly kind: 'reducing';
   readonly key: string;
 }
-export interface Reduced {
+export interface ReduceReturned {
   readonly kind: 'reduced';
   readonly key: string;
 }
@@ -76,7 +76,7 @@ export interface ReduceArguments {
 }
 
 /** What combine got and returned, in the same form. Only the record has it. */
-export interface Combined {
+export interface CombineReturned {
   readonly kind: 'combined';
   readonly key: string;
   readonly values: string;
@@ -84,7 +84,7 @@ export interface Combined {
 }
 
 /** The coordinator's `progress()` has changed. */
-export interface Progressed {
+export interface ProgressChanged {
   readonly kind: 'progressed';
   readonly text?: string | Sentence;
   readonly progress: JobProgress;
@@ -97,7 +97,7 @@ export interface WorkerFinished {
 }
 
 /** The implementation did something that the contract forbids. `what` describes it. */
-export interface Misused {
+export interface ContractViolated {
   readonly kind: 'misused';
   readonly what: string | Sentence;
 }

@@ -8,7 +8,7 @@ export interface Input {
 }
 
 /** The result of a sequential run. */
-export interface Sequential {
+export interface SequentialResult {
   /** The text of each output file. */
   readonly outputs: readonly string[];
   /** The keys in each output file. */
@@ -63,7 +63,7 @@ export function runSequentially(
   job: Job,
   inputs: readonly Input[],
   isBad: (record: string) => boolean = () => false,
-): Sequential {
+): SequentialResult {
   const counters = new Map<string, number>();
   const count = (name: string, by = 1): void => void counters.set(name, (counters.get(name) ?? 0) + by);
   const groups = new Map<string, Json[]>();

@@ -1,6 +1,6 @@
 /* What a job owes in a quiet period, in which no machine joins, restarts or fails. */
 import type { JobProgress, NodeId } from '@lockstep/api';
-import type { Sentence, Undone } from '@lockstep/test-harness/suite';
+import type { Sentence, PendingWork } from '@lockstep/test-harness/suite';
 import { COORDINATOR } from './boot.ts';
 import { say } from './words.ts';
 
@@ -15,7 +15,7 @@ export interface JobState {
 }
 
 /** The job must end, unless it needs a worker and has none. */
-export function unendedJob({ progress, working, hasAllOutputs }: JobState): Undone | undefined {
+export function unfinishedJob({ progress, working, hasAllOutputs }: JobState): PendingWork | undefined {
   if (progress !== undefined && progress.state !== 'running') return undefined;
   if (working.length === 0 && !hasAllOutputs) return undefined;
   const what =
@@ -26,14 +26,14 @@ export function unendedJob({ progress, working, hasAllOutputs }: JobState): Undo
 }
 
 /** Every worker must exit, however the job has ended, and even if that worker is stuck in a task. */
-export function lingeringWorker({ progress, working: [node] }: JobState): Undone | undefined {
+export function lingeringWorker({ progress, working: [node] }: JobState): PendingWork | undefined {
   if (node === undefined) return undefined;
   const what = say(progress?.state === 'failed' ? 'undone/exit after failure' : 'undone/exit', { node });
   return { what, actors: [COORDINATOR, node] };
 }
 
 /** Workers must drop out of `progress().workers` when they time out, even if no message arrives any more. */
-export function countedAbsentees({ progress, present }: JobState): Undone | undefined {
+export function staleWorkerCount({ progress, present }: JobState): PendingWork | undefined {
   if (progress === undefined || progress.workers <= present.length) return undefined;
   const what = say('undone/workers', { counted: progress.workers, present: present.length });
   return { what, actors: [COORDINATOR] };

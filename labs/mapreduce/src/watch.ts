@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Moment } from '@lockstep/test-harness/suite';
-import type { Mapping, Seen } from './seen.ts';
+import type { MapCalled, MapReduceObservation } from './seen.ts';
 
 interface MapCall {
   readonly node: NodeId;
@@ -21,7 +21,7 @@ interface OpenCall extends MapCall {
  * Tracks a run for the script: which machines are calling the application, how often each record was mapped, and
  * which outputs exist. It never reports a violation.
  */
-export class Watch implements Judge<Seen> {
+export class Watch implements Judge<MapReduceObservation> {
   readonly property = 'bookkeeping';
   /** The number of map calls per record, and of reduce calls per key. */
   readonly mapped = new Map<string, number>();
@@ -48,7 +48,7 @@ export class Watch implements Judge<Seen> {
   /** Each machine's last call of map or reduce. */
   readonly lastCalls = new Map<NodeId, MapCall>();
 
-  observe(seen: Seen, { node = '', atMs }: Moment): undefined {
+  observe(seen: MapReduceObservation, { node = '', atMs }: Moment): undefined {
     switch (seen.kind) {
       case 'job-posted':
         return this.#reset();
@@ -103,7 +103,7 @@ export class Watch implements Judge<Seen> {
     return this.#restarts.get(node) ?? 0;
   }
 
-  #mapping({ path, line }: Mapping, call: MapCall): undefined {
+  #mapping({ path, line }: MapCalled, call: MapCall): undefined {
     const { node } = call;
     const record = `${path} ${line}`;
     this.#first.getOrInsert(record, call);

@@ -2,10 +2,10 @@
 import type { Behaviors, CountedRun } from '@lockstep/test-harness/suite';
 import { crashedBetween, HOST_BEHAVIORS, observed } from '../../../test-harness/test/host-behaviors.ts';
 import { COORDINATOR } from '../src/boot.ts';
-import type { Peeked } from '../src/peeks.ts';
-import type { Seen } from '../src/seen.ts';
+import type { TraceObservation } from '../src/trace-observations.ts';
+import type { MapReduceObservation } from '../src/seen.ts';
 
-type Run = CountedRun<Seen | Peeked>;
+type Run = CountedRun<MapReduceObservation | TraceObservation>;
 
 /** The state of a job at a fault. */
 interface Stage {
@@ -71,7 +71,7 @@ const progresses = (run: Run) => observed(run, 'progressed').map(({ progress }) 
 const pausesOf = ({ of }: Run, isCoordinator: boolean) =>
   of('pause').filter(({ node }) => (node === COORDINATOR) === isCoordinator);
 
-const behaviors: Behaviors<Seen | Peeked> = {
+const behaviors: Behaviors<MapReduceObservation | TraceObservation> = {
   ...HOST_BEHAVIORS,
   'The coordinator restarts in the map phase.': coordinatorRestarts(({ isMapped }) => !isMapped),
   'The coordinator restarts before the first output.': coordinatorRestarts(

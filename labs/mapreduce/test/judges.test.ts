@@ -7,13 +7,13 @@ import { contract } from '../judges/contract.ts';
 import { counters } from '../judges/counters.ts';
 import { output } from '../judges/output.ts';
 import { validity } from '../judges/validity.ts';
-import { lackingProgress } from '../src/driver.ts';
-import type { FileChanged, JobPosted, Seen } from '../src/seen.ts';
+import { describeInvalidProgress } from '../src/driver.ts';
+import type { FileChanged, JobPosted, MapReduceObservation } from '../src/seen.ts';
 
-type Row = readonly [node: string, seen: Seen, boot?: number];
+type Row = readonly [node: string, seen: MapReduceObservation, boot?: number];
 
 /** The judge's first verdict on these observations. */
-function verdictOf(judge: Judge<Seen>, rows: readonly Row[]): Violation | undefined {
+function verdictOf(judge: Judge<MapReduceObservation>, rows: readonly Row[]): Violation | undefined {
   for (const [sequence, [node, seen, boot = 1]] of rows.entries()) {
     const violation = judge.observe(seen, { node, boot, atMs: sequence, sequence });
     if (violation !== undefined) return violation;
@@ -65,7 +65,7 @@ function progress(state: JobProgress['state'], more: Partial<JobProgress> = {}, 
 
 describe('the shape of a progress', () => {
   const said = (counters: unknown): string | undefined =>
-    lackingProgress({
+    describeInvalidProgress({
       state: 'running',
       map: done(1),
       reduce: done(1),

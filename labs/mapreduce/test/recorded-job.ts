@@ -1,17 +1,24 @@
 import type { Job, JobProgress } from '@lockstep/api';
-import type { Fact, Received, Replied, Returned, Sent, Stamp } from '@lockstep/test-harness/explain';
+import type {
+  Fact,
+  ReceivedFact,
+  RepliedFact,
+  ReturnedFact,
+  SentFact,
+  Stamp,
+} from '@lockstep/test-harness/explain';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { explainers } from '../explain/index.ts';
 import type { AppName } from '../src/apps.ts';
-import type { Peeked } from '../src/peeks.ts';
-import type { Seen } from '../src/seen.ts';
+import type { TraceObservation } from '../src/trace-observations.ts';
+import type { MapReduceObservation } from '../src/seen.ts';
 
 const ENCODER = new TextEncoder();
 
 /** The record of a small job, written by hand. By default, each line of in/0 is a map task. */
 export class RecordedJob {
-  readonly #facts: Fact<Seen | Peeked>[] = [];
-  readonly #assignments = new Map<string, Returned>();
+  readonly #facts: Fact<MapReduceObservation | TraceObservation>[] = [];
+  readonly #assignments = new Map<string, ReturnedFact>();
   readonly #contents = new Map<string, string>();
   #nowMs = 0;
 
@@ -31,7 +38,7 @@ export class RecordedJob {
     return this;
   }
 
-  see(node: string, seen: Seen | Peeked): this {
+  see(node: string, seen: MapReduceObservation | TraceObservation): this {
     this.#facts.push({ kind: 'seen', ...this.#stamp(node), during: this.#assignments.get(node), seen });
     return this;
   }
@@ -42,14 +49,20 @@ export class RecordedJob {
   }
 
   /** A call, whose reply may be lost. A reply with a value from the coordinator starts an attempt. */
-  call(node: string, to: string, value?: unknown, isLost = false, error?: Replied['error']): this {
+  call(node: string, to: string, value?: unknown, isLost = false, error?: RepliedFact['error']): this {
     const message = { scope: '', method: to === 'c' ? 'next' : 'fetch', value: {}, bytes: 0 };
-    const call: Sent = { kind: 'sent', ...this.#stamp(node), to, ...message, deadlineMs: this.#nowMs + 3 };
+    const call: SentFact = {
+      kind: 'sent',
+      ...this.#stamp(node),
+      to,
+      ...message,
+      deadlineMs: this.#nowMs + 3,
+    };
     Object.assign(call, { during: to === 'c' ? undefined : this.#assignments.get(node) });
-    const received: Received = { kind: 'received', ...this.#stamp(to), call };
+    const received: ReceivedFact = { kind: 'received', ...this.#stamp(to), call };
     const answer = { call, received, value, bytes: 0, error };
-    const reply: Replied = { kind: 'replied', ...this.#stamp(to), ...answer };
-    const returned: Returned = { kind: 'returned', ...this.#stamp(node), call, reply, isInTime: true };
+    const reply: RepliedFact = { kind: 'replied', ...this.#stamp(to), ...answer };
+    const returned: ReturnedFact = { kind: 'returned', ...this.#stamp(node), call, reply, isInTime: true };
     this.#facts.push(Object.assign(call, { received, reply }), received, reply);
     if (isLost) return this;
     this.#facts.push((call.returned = returned));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AppName } from '../src/apps.ts';
-import { textOfValue } from '../src/peeks.ts';
+import { textOfValue } from '../src/trace-observations.ts';
 import { RecordedJob } from './recorded-job.ts';
 
 type Pair = readonly [key: string, value: number];

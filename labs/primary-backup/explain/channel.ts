@@ -1,7 +1,14 @@
 /* Shows what happened on the logging channel: lost entries, silence and acknowledgements. */
 import type { NodeId } from '@lockstep/api';
 import { describeCall, factsOf, fieldsOf, leadOf, noteAt, quote } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Lead, Received, Returned, Sent } from '@lockstep/test-harness/explain';
+import type {
+  Evidence,
+  Finding,
+  Lead,
+  ReceivedFact,
+  ReturnedFact,
+  SentFact,
+} from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { Recorded } from '../judges/record.ts';
 import type { EarlyOutput } from '../src/seen.ts';
@@ -48,14 +55,14 @@ export function describeDelivery(run: Run, input: Recorded, to: NodeId): Evidenc
   ];
 }
 
-function deliveredRetry(lost: Sent, later: readonly Sent[]): Sent | undefined {
+function deliveredRetry(lost: SentFact, later: readonly SentFact[]): SentFact | undefined {
   const text = quote(lost.value, COMPARED_CHARS);
-  const isRetry = ({ bytes, value }: Sent): boolean =>
+  const isRetry = ({ bytes, value }: SentFact): boolean =>
     bytes === lost.bytes && quote(value, COMPARED_CHARS) === text;
   return later.find((call) => call.received !== undefined && isRetry(call));
 }
 
-function callRow(call: Sent): Evidence {
+function callRow(call: SentFact): Evidence {
   return { at: call, sentence: describeCall(call) };
 }
 
@@ -69,7 +76,7 @@ export function lostEntry(run: Run, due: Recorded, to: NodeId, fromCount: number
   if (factsOf(run, 'gap').length > 0 || calls.some(({ value }) => typeof value === 'symbol')) return [];
 
   // A retry may batch its entries differently, so we compare entries and not requests.
-  const entriesOf = ({ value }: Sent): string[] => entriesIn(value, fromCount, due.count);
+  const entriesOf = ({ value }: SentFact): string[] => entriesIn(value, fromCount, due.count);
   const delivered = new Set(calls.filter(({ received }) => received !== undefined).flatMap(entriesOf));
   for (const call of calls) {
     const entry = entriesOf(call).find((text) => !delivered.has(text));
@@ -145,7 +152,7 @@ export function hasRoundTrip(run: Run, peer: NodeId, { node, atMs, sinceMs }: Re
   return messagesFrom(run, peer, node, atMs).some((message) => sentMs(message) >= outbound.atMs);
 }
 
-function sentMs(message: Received | Returned): number {
+function sentMs(message: ReceivedFact | ReturnedFact): number {
   return message.kind === 'received' ? message.call.atMs : message.reply.atMs;
 }
 
@@ -155,7 +162,7 @@ export function messagesFrom(
   from: NodeId | undefined,
   to: NodeId,
   untilMs: number,
-): (Received | Returned)[] {
+): (ReceivedFact | ReturnedFact)[] {
   return facts
     .filter((fact) => fact.kind === 'received' || fact.kind === 'returned')
     .filter(({ node, atMs }) => node === to && atMs <= untilMs)

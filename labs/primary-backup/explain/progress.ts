@@ -1,7 +1,7 @@
 /* Says whether a server or a machine was still making progress at the end of a run. */
 import { leadOf, outagesOf } from '@lockstep/test-harness/explain';
 import type { MachineRecord } from '../judges/record.ts';
-import type { OwedStall } from '../src/undone.ts';
+import type { BackupStall } from '../src/undone.ts';
 import { isAbout } from '../src/words.ts';
 import type { Run } from './service.ts';
 
@@ -9,8 +9,8 @@ import type { Run } from './service.ts';
 export const IN_PROGRESS_MS = 200;
 
 /** True if the run failed for lack of this property, in a quiet period or outside of one. */
-export function isOwed(run: Run, property: NonNullable<OwedStall['owed']>): boolean {
-  return isAbout(run.violation, property) || leadOf<OwedStall>(run, 'stall')?.owed === property;
+export function failedForLackOf(run: Run, property: NonNullable<BackupStall['owed']>): boolean {
+  return isAbout(run.violation, property) || leadOf<BackupStall>(run, 'stall')?.owed === property;
 }
 
 /** True if a backup is further behind the live machine than a correct one would be. */
@@ -18,7 +18,7 @@ export function isBehind(run: Run, backup: MachineRecord, live: MachineRecord): 
   const due = live.inputs[backup.inputs.length];
   if (due !== undefined) return due.atMs < run.endMs - IN_PROGRESS_MS;
   // A backup needn't run beyond its last input until the test asks for that, or the primary has to wait for it.
-  const allowedLag = isOwed(run, 'replay') ? 0 : live.maxLag / 2;
+  const allowedLag = failedForLackOf(run, 'replay') ? 0 : live.maxLag / 2;
   return live.count - backup.count > allowedLag;
 }
 

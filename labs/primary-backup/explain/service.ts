@@ -1,18 +1,20 @@
 /* What the record says about the servers and their machines. */
 import type { NodeId } from '@lockstep/api';
 import { factsOf, fieldsOf, observationsOf, quote, restartOf, stepOf } from '@lockstep/test-harness/explain';
-import type { Evidence, FailedRun, Observed, Used } from '@lockstep/test-harness/explain';
+import type { Evidence, FailedRun, ObservationFact, DeviceCallFact } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { MachineRecord } from '../judges/record.ts';
 import { Witness } from '../judges/witness.ts';
-import type { Seen } from '../src/seen.ts';
+import type { PrimaryBackupObservation } from '../src/seen.ts';
 import { say } from './words.ts';
 
 /** A failed run of this lab. */
-export type Run = FailedRun<Seen>;
+export type Run = FailedRun<PrimaryBackupObservation>;
 
 /** An observation of one kind, with its node and time. */
-export type Observation<Kind extends Seen['kind']> = Observed<Seen & { readonly kind: Kind }>;
+export type Observation<Kind extends PrimaryBackupObservation['kind']> = ObservationFact<
+  PrimaryBackupObservation & { readonly kind: Kind }
+>;
 
 /** Returns the machines of all boots, as they were at the first violation. */
 export function machinesOf({ facts, servers, settings }: Run): MachineRecord[] {
@@ -39,7 +41,11 @@ export function row(at: Evidence['at'], sentence: Sentence): Evidence | undefine
 }
 
 /** Makes a row for a call of the machine or of a device, with the line that made it and that line's callers. */
-export function describeStep(run: Run, call: Used | Observed<Seen>, clause: Sentence): Evidence {
+export function describeStep(
+  run: Run,
+  call: DeviceCallFact | ObservationFact<PrimaryBackupObservation>,
+  clause: Sentence,
+): Evidence {
   // The message that the server was handling is beside the point here, so the row leaves it out.
   return stepOf(run, { ...call, within: [], during: undefined }, clause);
 }
@@ -116,12 +122,12 @@ export function wasCalled(result: Evidence | Sentence): boolean {
 }
 
 /** The number is either the whole argument of a call, or its first field. */
-function numberIn({ args }: Used): unknown {
+function numberIn({ args }: DeviceCallFact): unknown {
   const [firstField] = fieldsOf(args);
   return firstField?.[1] ?? args;
 }
 
-function outcomeOf(run: Run, call: Used): Sentence | '' {
+function outcomeOf(run: Run, call: DeviceCallFact): Sentence | '' {
   if (call.error !== undefined) return say('failed', {});
   const isPending = run.waits?.some(({ event, ended }) => event === call.event && ended === undefined);
   if (isPending === true) return say('open', {});

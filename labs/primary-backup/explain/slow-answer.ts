@@ -1,14 +1,14 @@
 /* Explains an answer that came too late, for example because the primary sends its log only on a timer. */
 import { factsOf, observationsOf, slowRequest } from '@lockstep/test-harness/explain';
-import type { Explainer, Finding, Timed } from '@lockstep/test-harness/explain';
+import type { Explainer, Finding, TimedSpan } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
-import type { Seen } from '../src/seen.ts';
+import type { PrimaryBackupObservation } from '../src/seen.ts';
 import { lastAcknowledgement } from './channel.ts';
 import { describeOutput, type Run } from './service.ts';
 import { say } from './words.ts';
 
 /** Explains a slow answer by its longest wait, or else by the time for which the primary held it. */
-export const slowAnswer: Explainer<Seen> = (run) => {
+export const slowAnswer: Explainer<PrimaryBackupObservation> = (run) => {
   const findings: Finding[] = [];
   for (const slow of waitsOfAnswer(run)) {
     if (slow.summary === undefined) findings.push(...heldAnswer(run, slow));
@@ -34,8 +34,8 @@ function heldAnswer(run: Run, slow: Finding): Finding[] {
 }
 
 /** Times a client's packet until the guest's next packet goes out. The timed clients send one request at a time. */
-const waitsOfAnswer: Explainer<Seen> = slowRequest<Seen>((run) => {
-  const timed: Timed[] = [];
+const waitsOfAnswer: Explainer<PrimaryBackupObservation> = slowRequest<PrimaryBackupObservation>((run) => {
+  const timed: TimedSpan[] = [];
   let fromMs: number | undefined;
   for (const fact of factsOf(run, 'seen')) {
     const { kind } = fact.seen;

@@ -11,7 +11,14 @@ import type { Evidence, Finding } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { MachineRecord } from '../judges/record.ts';
 import { isAbout } from '../src/words.ts';
-import { IN_PROGRESS_MS, isBehind, isDown, isLinkBroken, isOwed, lastingOutages } from './progress.ts';
+import {
+  IN_PROGRESS_MS,
+  isBehind,
+  isDown,
+  isLinkBroken,
+  failedForLackOf,
+  lastingOutages,
+} from './progress.ts';
 import { noBackup } from './redundancy.ts';
 import { lag } from './replay.ts';
 import { describeCopy, describeOutput, describeRole, describeTakeover, epochOf } from './service.ts';
@@ -32,8 +39,8 @@ export function stall(run: Run): Finding[] {
   const others = otherServers.flatMap((server) => machines.findLast(({ node }) => node === server) ?? []);
   const backup = others.find(({ node }) => roleOf(run, node)?.seen.role === 'backup');
   const lagging = backup !== undefined && isBehind(run, backup, live) ? lag(run, backup) : undefined;
-  if (isOwed(run, 'replay') && lagging !== undefined) return [lagging];
-  if (isOwed(run, 'redundancy')) return noBackup(run, live, others);
+  if (failedForLackOf(run, 'replay') && lagging !== undefined) return [lagging];
+  if (failedForLackOf(run, 'redundancy')) return noBackup(run, live, others);
 
   const cause =
     noTakeover(run, live, others, backup) ??

@@ -1,11 +1,11 @@
-import type { UnbegunFinder } from '@lockstep/test-harness/explain';
+import type { UnstartedWorkFinder } from '@lockstep/test-harness/explain';
 import type { Driver } from '../src/driver.ts';
-import type { Seen } from '../src/seen.ts';
+import type { PrimaryBackupObservation } from '../src/seen.ts';
 import { say } from './words.ts';
 
 /** Recognizes a primary that has lost its backup and has a spare, but doesn't copy its machine yet. */
-export const unbegun: UnbegunFinder<Driver, Seen> = (world) => {
-  const kinds = new Set<Seen['kind']>();
+export const unbegun: UnstartedWorkFinder<Driver, PrimaryBackupObservation> = (world) => {
+  const kinds = new Set<PrimaryBackupObservation['kind']>();
   const hasRole = (role: string): boolean =>
     world.servers.some((server) => world.driver(server)?.role === role);
   // Correct code takes no snapshot either if the spare comes only after the primary is gone.

@@ -3,14 +3,14 @@ import type { KvInput, KvOutput } from '@lockstep/linearizability';
 import { linearizable } from '@lockstep/test-harness/judges';
 import type { HistoryEvent } from '@lockstep/test-harness/judges';
 import type { Judge } from '@lockstep/test-harness/suite';
-import type { Seen } from '../src/seen.ts';
+import type { PrimaryBackupObservation } from '../src/seen.ts';
 
 /** Checks that the key/value guest's answers are linearizable. */
-export function clients(): Judge<Seen> {
+export function clients(): Judge<PrimaryBackupObservation> {
   return linearizable(kv, historyEventOf);
 }
 
-function historyEventOf(seen: Seen): HistoryEvent<KvInput, KvOutput> | undefined {
+function historyEventOf(seen: PrimaryBackupObservation): HistoryEvent<KvInput, KvOutput> | undefined {
   if (seen.kind === 'called') {
     const { client, number, key, value } = seen;
     const input: KvInput = seen.operation === 'get' ? { op: 'get', key } : { op: seen.operation, key, value };

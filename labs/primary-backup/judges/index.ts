@@ -1,19 +1,19 @@
 import { misused } from '@lockstep/test-harness/suite';
 import type { Judge, WorldView } from '@lockstep/test-harness/suite';
-import type { Seen } from '../src/seen.ts';
+import type { PrimaryBackupObservation } from '../src/seen.ts';
 import { broken, type Property } from '../src/words.ts';
 import { clients } from './clients.ts';
 import { outputRule } from './output-rule.ts';
 import { Witness } from './witness.ts';
 
 /** Reports breaches of the contract that no other judge covers. */
-const contract: Judge<Seen> = {
+const contract: Judge<PrimaryBackupObservation> = {
   property: 'contract' satisfies Property,
   observe: (seen) => (seen.kind === 'misused' ? misused(seen.what) : undefined),
 };
 
 /** Creates an advisory judge that reports an input for a halted guest, or a repeated disk completion. */
-function rejectedInputs(witness: Witness): Judge<Seen> {
+function rejectedInputs(witness: Witness): Judge<PrimaryBackupObservation> {
   return {
     property: 'genuine inputs' satisfies Property,
     advisory: true,
@@ -30,7 +30,7 @@ function rejectedInputs(witness: Witness): Judge<Seen> {
 const EMPTY_RUNS = 1_000;
 
 /** Creates an advisory judge that explains a loop around a guest that can't continue. */
-function spinning(): Judge<Seen> {
+function spinning(): Judge<PrimaryBackupObservation> {
   let [lastMs, runs] = [-1, 0];
   return {
     property: 'availability' satisfies Property,
@@ -46,7 +46,7 @@ function spinning(): Judge<Seen> {
 }
 
 /** Creates the judges for one run. */
-export function judges(world: WorldView): readonly Judge<Seen>[] {
+export function judges(world: WorldView): readonly Judge<PrimaryBackupObservation>[] {
   const witness = new Witness(world);
   return [contract, witness, outputRule(world), clients(), rejectedInputs(witness), spinning()];
 }

@@ -3,7 +3,7 @@ import type { Machine } from '@lockstep/guest-machine';
 import type { Sentence } from '@lockstep/sentences';
 import { say } from '../src/words.ts';
 import { requestKey } from './record.ts';
-import type { MachineRecord, Requested } from './record.ts';
+import type { MachineRecord, RecordedRequest } from './record.ts';
 
 /**
  * Replays the inputs of every machine that has been live, in order, on a fresh machine. That way the judge doesn't
@@ -12,7 +12,7 @@ import type { MachineRecord, Requested } from './record.ts';
 export class Lineage {
   /** The packets (O*) that the fresh machine produces, by number and in hex. */
   readonly outputs = new Map<number, string>();
-  readonly requests = new Map<number, Requested>();
+  readonly requests = new Map<number, RecordedRequest>();
   /** How the replay differs from the recording, if it does. */
   readonly difference: Sentence | undefined;
   readonly #live: MachineRecord;

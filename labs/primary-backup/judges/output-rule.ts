@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Mark, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
-import type { EarlyOutput, Seen } from '../src/seen.ts';
+import type { EarlyOutput, PrimaryBackupObservation } from '../src/seen.ts';
 import { firstBackup } from '../src/settings.ts';
 import { broken, type Property } from '../src/words.ts';
 
@@ -28,7 +28,7 @@ export function outputRule({
   servers,
   settings,
   causality,
-}: Pick<WorldView, 'servers' | 'settings' | 'causality'>): Judge<Seen> {
+}: Pick<WorldView, 'servers' | 'settings' | 'causality'>): Judge<PrimaryBackupObservation> {
   const property = 'output rule' satisfies Property;
   const [first] = servers;
   const second = firstBackup({ servers, settings });

@@ -1,7 +1,7 @@
 import { encode } from '@lockstep/api';
 import type { DiskRequest, Input } from '@lockstep/api';
 import type { GuestName } from '@lockstep/guest-machine';
-import type { InputSeen, MachineOn, StateSeen } from '../src/seen.ts';
+import type { InputInjected, MachineStarted, StateHashed } from '../src/seen.ts';
 import { digest } from './digest.ts';
 
 /** An injected input, and the key for comparing it. */
@@ -15,7 +15,7 @@ export interface Recorded {
 }
 
 /** A guest's disk request, and the key for comparing it. */
-export interface Requested {
+export interface RecordedRequest {
   readonly request: DiskRequest;
   readonly key: string;
   /** When the guest made the request, in ms, if that was observed. */
@@ -57,13 +57,13 @@ export class MachineRecord {
   copy: { readonly savedMs: number; readonly restoredMs: number; readonly outputs: number } | undefined;
   /** When the guest produced each packet, in ms. */
   readonly madeAtMs = new Map<number, number>();
-  readonly requests = new Map<number, Requested>();
+  readonly requests = new Map<number, RecordedRequest>();
   /** State hashes by instruction count. */
   readonly hashes = new Map<number, string>();
   /** When each timer is due, in ms, by the instruction count at which it was armed. */
   readonly timersDueMs = new Map<number, number>();
 
-  constructor(id: string, { guest, maxLag }: MachineOn) {
+  constructor(id: string, { guest, maxLag }: MachineStarted) {
     this.id = id;
     this.node = id.slice(0, id.lastIndexOf('.'));
     this.boot = Number(id.slice(this.node.length + 1));
@@ -78,7 +78,7 @@ export class MachineRecord {
     return isRead && last.count === this.count ? this.count + 1 : this.count;
   }
 
-  add({ count, input }: InputSeen, atMs: number): Recorded {
+  add({ count, input }: InputInjected, atMs: number): Recorded {
     const recorded = { count, input, key: `${count}:${digest(encode(input))}`, node: this.node, atMs };
     this.inputs.push(recorded);
     return recorded;
@@ -113,7 +113,7 @@ export class MachineRecord {
   }
 
   /** Captures the current state, for a machine that restores it later. */
-  save(seen: StateSeen, atMs: number): SavedState {
+  save(seen: StateHashed, atMs: number): SavedState {
     const { armedAt, inputs, requests } = this;
     return { ...seen, of: this, atMs, armedAt, inputs: inputs.length, requests: requests.size };
   }
@@ -127,7 +127,7 @@ function take<T>(to: Map<number, T>, from: ReadonlyMap<number, T>, last: number)
 }
 
 /** A state that one of the service's machines has been in. */
-export interface SavedState extends StateSeen {
+export interface SavedState extends StateHashed {
   readonly of: MachineRecord;
   readonly atMs: number;
   readonly armedAt: number;

@@ -1,7 +1,7 @@
 import type { DiskRequest } from '@lockstep/api';
 import { SECTOR_BYTES } from '@lockstep/guest-machine';
 import { digest } from './digest.ts';
-import type { Recorded, Requested } from './record.ts';
+import type { Recorded, RecordedRequest } from './record.ts';
 
 /**
  * Checks that the shared disk holds what a single machine would have written. That machine is the lineage (see
@@ -17,7 +17,10 @@ export class SharedDisk {
   }
 
   /** Returns the first sector with wrong contents, if any. */
-  firstDifference(requests: ReadonlyMap<number, Requested>, inputs: readonly Recorded[]): number | undefined {
+  firstDifference(
+    requests: ReadonlyMap<number, RecordedRequest>,
+    inputs: readonly Recorded[],
+  ): number | undefined {
     const isDone = new Map(
       inputs.flatMap(({ input }) => (input.kind === 'disk' ? [[input.id, input.ok]] : [])),
     );

@@ -2,7 +2,7 @@ import type { Judge, Moment, Occurrence, Violation, WorldView } from '@lockstep/
 import { shortHex } from '../src/hex.ts';
 import { nameOfInput } from '../src/input-names.ts';
 import { IN_DOUBT_MS, SETTLED_MS, START_US } from '../src/numbers.ts';
-import type { DiskDone, PacketSent, Seen, StateSeen } from '../src/seen.ts';
+import type { DiskDone, PacketSent, PrimaryBackupObservation, StateHashed } from '../src/seen.ts';
 import { firstBackup } from '../src/settings.ts';
 import { broken, type Property } from '../src/words.ts';
 import { GenuineInputs } from './genuine-inputs.ts';
@@ -36,7 +36,7 @@ interface Release {
  *
  * Most violations are reported as they happen. To find the rest, the judge replays the lineage at the end of the run.
  */
-export class Witness implements Judge<Seen> {
+export class Witness implements Judge<PrimaryBackupObservation> {
   readonly property = 'single-machine equivalence' satisfies Property;
   readonly #world: Partial<WorldView>;
   readonly #first: string;
@@ -68,7 +68,7 @@ export class Witness implements Judge<Seen> {
     this.#winners = new Map([[1, this.#first]]);
   }
 
-  observe(seen: Seen, moment: Moment): Violation | undefined {
+  observe(seen: PrimaryBackupObservation, moment: Moment): Violation | undefined {
     const id = `${moment.node ?? ''}.${moment.boot}`;
     if (seen.kind === 'machine-on') {
       const machine = new MachineRecord(id, seen);
@@ -96,7 +96,7 @@ export class Witness implements Judge<Seen> {
     return this.#live?.node === node ? this.#inputs.repeatedCompletion(this.#live, id) : undefined;
   }
 
-  #deviceSeen(seen: Seen, moment: Moment): Violation | undefined {
+  #deviceSeen(seen: PrimaryBackupObservation, moment: Moment): Violation | undefined {
     if (seen.kind === 'gave-up') this.#lostMs = seen.soundUntilMs ?? 0;
     if (seen.kind === 'takeover-delayed') this.#delayedMs = seen.ms;
     const id = 'server' in seen ? `${seen.server}.${seen.boot}` : '';
@@ -123,7 +123,11 @@ export class Witness implements Judge<Seen> {
     }
   }
 
-  #machineSeen(machine: MachineRecord, seen: Seen, moment: Moment): Violation | undefined {
+  #machineSeen(
+    machine: MachineRecord,
+    seen: PrimaryBackupObservation,
+    moment: Moment,
+  ): Violation | undefined {
     switch (seen.kind) {
       case 'drawn':
         this.#inputs.drawn(machine.id, seen.word);
@@ -171,7 +175,7 @@ export class Witness implements Judge<Seen> {
     this.#live = machine;
   }
 
-  #restored(machine: MachineRecord, { hash }: StateSeen, { atMs }: Moment): Violation | undefined {
+  #restored(machine: MachineRecord, { hash }: StateHashed, { atMs }: Moment): Violation | undefined {
     const saved = this.#saved.get(hash);
     const { node } = machine;
     if (saved === undefined) return broken('genuine state/foreign', { node });

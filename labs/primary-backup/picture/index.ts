@@ -1,12 +1,20 @@
 import type { NodeId } from '@lockstep/api';
-import { few, inGrid, leftOut, nthValue, TOKEN_STEP, wires } from '@lockstep/test-harness/explain';
-import type { Chip, Loose, Offer, Painter, Piece, Row, Scene } from '@lockstep/test-harness/explain';
-import type { Seen } from '../src/seen.ts';
+import { pickNodes, inGrid, leftOut, nthValue, TOKEN_STEP, wires } from '@lockstep/test-harness/explain';
+import type {
+  Chip,
+  UnplacedChip,
+  ActionButton,
+  Painter,
+  Piece,
+  Row,
+  Scene,
+} from '@lockstep/test-harness/explain';
+import type { PrimaryBackupObservation } from '../src/seen.ts';
 import { Machines, type Request, type Server } from './machines.ts';
 import { say } from './words.ts';
 
 const WIDTH = 480;
-const MOST_SERVERS = 5;
+const MAX_SERVERS = 5;
 const SERVERS_Y = 132;
 const CLIENTS = { x: 90, y: 2, width: 300, height: 58 };
 const LOG = { x: 4, y: 238, width: 472, height: 114 };
@@ -17,7 +25,7 @@ const STEP = 77;
 const TONES = { primary: 'good', backup: 'active', spare: 'plain' } as const;
 
 /** Draws the clients, the servers with their held outputs, one log with each machine's place, and the epochs. */
-export function picture(scene: Scene): Painter<Seen> {
+export function picture(scene: Scene): Painter<PrimaryBackupObservation> {
   const machines = new Machines(scene);
   const rankOf = (node: NodeId): number =>
     node === machines.winners.at(-1) ? 2 : Number(machines.servers.get(node)?.role !== 'spare');
@@ -27,7 +35,7 @@ export function picture(scene: Scene): Painter<Seen> {
     see: (fact) => machines.see(fact),
     label: (message) => machines.label(message),
     draw() {
-      const nodes = few(scene, scene.servers, MOST_SERVERS, rankOf);
+      const nodes = pickNodes(scene, scene.servers, MAX_SERVERS, rankOf);
       const xOf = (node: NodeId): number => Math.round((WIDTH * (nodes.indexOf(node) + 0.5)) / nodes.length);
       const { address, winners, requests, log } = machines;
       const shown = [...machines.servers].filter(([node]) => nodes.includes(node));
@@ -35,7 +43,7 @@ export function picture(scene: Scene): Painter<Seen> {
       const asked = [...requests]
         .slice(-2)
         .map(([client, one]) => ({ id: `request ${client}`, ...chipOf(one) }));
-      const epochs = winners.map((node, i): Loose => ({
+      const epochs = winners.map((node, i): UnplacedChip => ({
         id: `epoch ${i + 1}`,
         text: say('winner', { epoch: i + 1, node }),
         ...(i === winners.length - 1 && { tone: 'good', look: 'solid' }),
@@ -117,7 +125,7 @@ function serverPieces(
     ([id, other]) => id !== node && other.role === role && other.epoch === epoch && !scene.isDown(id),
   );
   const tone = isLive && hasRival ? 'bad' : TONES[role];
-  const outputs = (isLive ? [...held.keys()] : []).map((number): Loose => {
+  const outputs = (isLive ? [...held.keys()] : []).map((number): UnplacedChip => {
     const content = machines.log.findLast((one) => one.number === number)?.content;
     return {
       id: `held ${node} ${number}`,
@@ -189,7 +197,7 @@ function clientRow({ requests, writes }: Machines, client: number): Row {
   const request = requests.get(client);
   const value = nthValue(writes);
   const isOff = request !== undefined && request.reply === undefined;
-  const offers: Offer[] = [
+  const offers: ActionButton[] = [
     {
       label: say('append', { value }),
       says: say('appends', { client, value }),

@@ -1,12 +1,12 @@
 import type { NodeId } from '@lockstep/api';
 import type { Painter, Piece, Scene } from '@lockstep/test-harness/explain';
 import lab from '../lab.ts';
-import type { Seen } from '../src/seen.ts';
+import type { PrimaryBackupObservation } from '../src/seen.ts';
 import { picture as playground } from './index.ts';
 import { Machines } from './machines.ts';
 
 /** Draws the top of the playground, and below each server the value of x that its inputs give. */
-function picture(scene: Scene): Painter<Seen> {
+function picture(scene: Scene): Painter<PrimaryBackupObservation> {
   const painter = playground(scene);
   const machines = new Machines(scene);
   const appended = new Map<NodeId, Set<string>>(scene.servers.map((node) => [node, new Set()]));

@@ -2,8 +2,8 @@ import type { Input, NodeId, ReplicaStatus } from '@lockstep/api';
 import { decodeKvReply, encodeKvRequest } from '@lockstep/guest-machine';
 import type { Phrase } from '@lockstep/sentences';
 import { brief, findPart } from '@lockstep/test-harness/explain';
-import type { Fact, Replied, Scene, Sent, Text } from '@lockstep/test-harness/explain';
-import type { ClientSeen, DeviceSeen, Seen } from '../src/seen.ts';
+import type { Fact, RepliedFact, Scene, SentFact, Text } from '@lockstep/test-harness/explain';
+import type { ClientObservation, DeviceObservation, PrimaryBackupObservation } from '../src/seen.ts';
 import { say } from './words.ts';
 
 /** An input of the guest, or a packet that it made. */
@@ -81,12 +81,12 @@ export class Machines {
   }
 
   /** Returns true if the state may have changed. */
-  see(fact: Fact<Seen>): boolean {
+  see(fact: Fact<PrimaryBackupObservation>): boolean {
     if (this.#scene.isPlayed) this.#judge(fact.atMs);
     if (fact.kind !== 'seen') return false;
     const { node, seen, atMs } = fact;
     const server = this.servers.get(node);
-    if (server === undefined) return this.#observeDevice(seen as DeviceSeen | ClientSeen);
+    if (server === undefined) return this.#observeDevice(seen as DeviceObservation | ClientObservation);
     if (seen.kind === 'machine-on') this.#reset(node);
     else if (seen.kind === 'status') this.#report(node, server, seen.text);
     else if (seen.kind === 'input') {
@@ -109,7 +109,7 @@ export class Machines {
   }
 
   /** Labels a message with the clients' requests in it. Designs wrap them in any shape, so we look for bytes. */
-  label(message: Sent | Replied): Text | undefined {
+  label(message: SentFact | RepliedFact): Text | undefined {
     const requests: string[] = [];
     findPart(
       message.value,
@@ -175,7 +175,7 @@ export class Machines {
     server.hasDiverged = false;
   }
 
-  #observeDevice(seen: DeviceSeen | ClientSeen): boolean {
+  #observeDevice(seen: DeviceObservation | ClientObservation): boolean {
     if (seen.kind === 'sent') {
       this.sent.set(seen.number, seen.packet);
       for (const { held } of this.servers.values()) held.delete(seen.number);

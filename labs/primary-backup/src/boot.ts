@@ -9,12 +9,17 @@ import type {
   ReplicaOptions,
   TestAndSetAnswer,
 } from '@lockstep/api';
-import { forAnother, notAFunction, refused, whenMade } from '@lockstep/test-harness/services';
+import {
+  wrongContractError,
+  notAFunction,
+  refused,
+  withFactoryResult,
+} from '@lockstep/test-harness/services';
 import { wallClockMs, type BootContext } from '@lockstep/test-harness/suite';
 import { Driver } from './driver.ts';
 import { MachineBoundary } from './machine.ts';
 import { REPLICA_SCOPE, START_US } from './numbers.ts';
-import type { Seen } from './seen.ts';
+import type { PrimaryBackupObservation } from './seen.ts';
 import { firstBackup, readSettings } from './settings.ts';
 import type { Settings } from './settings.ts';
 import { say } from './words.ts';
@@ -33,7 +38,7 @@ interface StoragePort {
 }
 
 /** Starts the implementation on one server, with a new virtual machine and the server's hardware. */
-export function boot(context: BootContext<Seen>): Driver | Promise<Driver> {
+export function boot(context: BootContext<PrimaryBackupObservation>): Driver | Promise<Driver> {
   const factory = readFactory(context.exports);
   const { host, servers } = context;
   const settings = readSettings(context.settings);
@@ -49,10 +54,14 @@ export function boot(context: BootContext<Seen>): Driver | Promise<Driver> {
   });
   const devices = makeDevices(context, settings);
   const made = factory(host.scope(REPLICA_SCOPE), machine.port, devices, options);
-  return whenMade(made, (replica) => drive(replica, machine, context));
+  return withFactoryResult(made, (replica) => drive(replica, machine, context));
 }
 
-function drive(replica: unknown, machine: MachineBoundary, context: BootContext<Seen>): Driver {
+function drive(
+  replica: unknown,
+  machine: MachineBoundary,
+  context: BootContext<PrimaryBackupObservation>,
+): Driver {
   if (typeof replica !== 'object' || replica === null) {
     throw refused(say('no replica', { given: describe(replica) }));
   }
@@ -63,7 +72,10 @@ function drive(replica: unknown, machine: MachineBoundary, context: BootContext<
 }
 
 /** Wraps the server's hardware for the implementation. Invalid arguments never reach a device. */
-function makeDevices(context: BootContext<Seen>, { clocksOffMs, words }: Settings): ReplicaDevices {
+function makeDevices(
+  context: BootContext<PrimaryBackupObservation>,
+  { clocksOffMs, words }: Settings,
+): ReplicaDevices {
   const { id, clock, random } = context.host;
   const card = context.deps['switch'] as SwitchPort;
   const storage = context.deps['storage'] as StoragePort;
@@ -118,7 +130,7 @@ function isCount(value: unknown): value is number {
 export function readFactory(exports: Readonly<Record<string, unknown>>): ReplicaFactory {
   const { default: factory, contract } = exports;
   if (contract !== undefined && contract !== PRIMARY_BACKUP_CONTRACT) {
-    throw forAnother('primary-backup.ts', contract, PRIMARY_BACKUP_CONTRACT);
+    throw wrongContractError('primary-backup.ts', contract, PRIMARY_BACKUP_CONTRACT);
   }
   if (factory === undefined) {
     throw refused('primary-backup.ts has no default export; it must be a function that makes a replica');

@@ -3,7 +3,12 @@ import { labrpc } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { BaseCluster, crashAtWork, invokeWhenBooted } from '@lockstep/test-harness/services';
 import type { Milestone, QuietOptions, Scenario } from '@lockstep/test-harness/services';
-import { Interrupted, type ScriptWorld, type Undone, type Violation } from '@lockstep/test-harness/suite';
+import {
+  Interrupted,
+  type ScriptWorld,
+  type PendingWork,
+  type Violation,
+} from '@lockstep/test-harness/suite';
 import type { Driver } from './driver.ts';
 import { DiskClient } from './disk-client.ts';
 import { GaugeClient } from './gauge-client.ts';
@@ -27,7 +32,7 @@ import { awaitedByClients } from './unfinished.ts';
 import { broken } from './words.ts';
 
 /** What a server can be cut off from. */
-export type Lifeline = 'peers' | 'clients' | 'storage';
+export type LinkTarget = 'peers' | 'clients' | 'storage';
 
 /** The options of {@link Cluster.quiet}. */
 export interface Quiet extends QuietOptions {
@@ -173,7 +178,7 @@ export class Cluster extends BaseCluster<Driver> {
   }
 
   /** Cuts a server off. */
-  isolate(server: NodeId, ...from: readonly Lifeline[]): void {
+  isolate(server: NodeId, ...from: readonly LinkTarget[]): void {
     if (from.includes('peers')) this.world.network.disconnect(server);
     if (from.includes('clients')) this.network.cut(server);
     if (from.includes('storage')) this.storage.cut(server);
@@ -281,7 +286,7 @@ export class Cluster extends BaseCluster<Driver> {
     return others.length === 0 ? [] : this.draw.sample(others, this.draw.integer(1, others.length));
   }
 
-  protected override undone(present: readonly NodeId[]): Undone | undefined {
+  protected override undone(present: readonly NodeId[]): PendingWork | undefined {
     return undoneWork(this, present, this.#period);
   }
 

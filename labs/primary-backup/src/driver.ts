@@ -2,7 +2,7 @@ import type { Replica, ReplicaStatus } from '@lockstep/api';
 import { wallClockMs, type BootContext } from '@lockstep/test-harness/suite';
 import type { MachineBoundary } from './machine.ts';
 import { HELD_UP_MS } from './numbers.ts';
-import type { Seen } from './seen.ts';
+import type { PrimaryBackupObservation } from './seen.ts';
 import { say } from './words.ts';
 
 const ROLES: readonly ReplicaStatus['role'][] = ['primary', 'backup', 'spare'];
@@ -11,12 +11,12 @@ const ROLES: readonly ReplicaStatus['role'][] = ['primary', 'backup', 'spare'];
 export class Driver {
   readonly machine: MachineBoundary;
   readonly #replica: Replica;
-  readonly #context: BootContext<Seen>;
+  readonly #context: BootContext<PrimaryBackupObservation>;
   #role = '';
   #epoch = -1;
   #sampledAtMs = 0;
 
-  constructor(replica: Replica, machine: MachineBoundary, context: BootContext<Seen>) {
+  constructor(replica: Replica, machine: MachineBoundary, context: BootContext<PrimaryBackupObservation>) {
     this.#replica = replica;
     this.machine = machine;
     this.#context = context;

@@ -7,7 +7,7 @@ import { hostWork, WORK_STEPS } from '@lockstep/test-harness/services';
 import { asWork, wallClockMs, type BootContext } from '@lockstep/test-harness/suite';
 import { CHECKPOINT, INSTRUCTIONS_PER_MS, SLICE, START_US } from './numbers.ts';
 import { shortHex } from './hex.ts';
-import type { Seen, StateSeen } from './seen.ts';
+import type { PrimaryBackupObservation, StateHashed } from './seen.ts';
 import type { Settings } from './settings.ts';
 import { say } from './words.ts';
 
@@ -26,7 +26,7 @@ type Finish = (exit: Exit) => void;
  */
 export class MachineBoundary {
   readonly #core: Machine;
-  readonly #context: BootContext<Seen>;
+  readonly #context: BootContext<PrimaryBackupObservation>;
   readonly #host: Host;
   /** The factor by which the machine is slowed down. */
   slowness = 1;
@@ -44,7 +44,7 @@ export class MachineBoundary {
   /** The total size of the packets that the guest has sent on this machine. */
   outputBytes = 0;
 
-  constructor(context: BootContext<Seen>, { guest, maxLag }: Settings) {
+  constructor(context: BootContext<PrimaryBackupObservation>, { guest, maxLag }: Settings) {
     this.#context = context;
     this.#host = context.host;
     this.#core = createMachine({ image: guestImage(guest) });
@@ -272,7 +272,7 @@ export class MachineBoundary {
   }
 
   /** Reports the machine's state to the judges, and returns its hash. */
-  #showState(kind: StateSeen['kind']): void {
+  #showState(kind: StateHashed['kind']): void {
     const { count } = this;
     const text = kind === 'checkpoint' ? {} : { text: say(kind, { count }) };
     const hash = this.#core.stateHash();

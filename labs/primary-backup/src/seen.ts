@@ -7,18 +7,18 @@ import type { Lead } from '@lockstep/test-harness/explain';
  * What this lab's judges observe. Some observations come from the wrapper around each virtual machine, and the rest
  * from the devices. The judges never look inside an implementation.
  */
-export type Seen =
-  | MachineSeen
-  | DeviceSeen
-  | ClientSeen
-  | Misused
+export type PrimaryBackupObservation =
+  | MachineObservation
+  | DeviceObservation
+  | ClientObservation
+  | ContractViolated
   | { readonly kind: 'role'; readonly role: string; readonly epoch: number }
   | { readonly kind: 'status'; readonly text: string | Sentence };
 
 /** Observations from the boundary of a machine. The `Moment` names its node. */
-export type MachineSeen =
-  | MachineOn
-  | InputSeen
+export type MachineObservation =
+  | MachineStarted
+  | InputInjected
   | OutputMade
   | RequestMade
   | { readonly kind: 'timer-armed'; readonly count: number; readonly delayUs: number }
@@ -26,10 +26,10 @@ export type MachineSeen =
   | InputRejected
   | RunCalled
   | { readonly kind: 'ran'; readonly count: number }
-  | StateSeen;
+  | StateHashed;
 
 /** A new machine, at instruction 0. */
-export interface MachineOn {
+export interface MachineStarted {
   readonly kind: 'machine-on';
   readonly guest: GuestName;
   /** See `ReplicaOptions.maxLagInstructions`. */
@@ -37,7 +37,7 @@ export interface MachineOn {
 }
 
 /** An input was injected. */
-export interface InputSeen {
+export interface InputInjected {
   readonly kind: 'input';
   readonly text?: string | Sentence;
   readonly count: number;
@@ -81,7 +81,7 @@ export interface RequestMade {
 }
 
 /** The hash of a machine's state, taken at a checkpoint or when the state was saved or restored. */
-export interface StateSeen {
+export interface StateHashed {
   readonly kind: 'checkpoint' | 'saved' | 'restored';
   readonly text?: string | Sentence;
   readonly count: number;
@@ -91,14 +91,14 @@ export interface StateSeen {
 }
 
 /** Observations from the switch and the storage. */
-export type DeviceSeen =
-  | HeldUp
+export type DeviceObservation =
+  | TakeoverBlocked
   | PacketDelivered
   | PacketSent
-  | Announced
+  | AddressAnnounced
   | EpochWon
   | HasBackup
-  | WriteBegun
+  | WriteStarted
   | DiskDone;
 
 /** One boot of one server. */
@@ -124,7 +124,7 @@ export interface PacketSent extends OfServer {
 }
 
 /** A server has taken the service's address. */
-export interface Announced extends OfServer {
+export interface AddressAnnounced extends OfServer {
   readonly kind: 'announced';
   readonly text: string | Sentence;
   readonly epoch: number;
@@ -147,7 +147,7 @@ export interface HasBackup extends OfServer {
 }
 
 /** The storage has accepted a write, whose effect others can see from now on. */
-export interface WriteBegun extends OfServer {
+export interface WriteStarted extends OfServer {
   readonly kind: 'write-begun';
   /** The request's id. */
   readonly id: number;
@@ -161,7 +161,7 @@ export interface DiskDone extends OfServer {
 }
 
 /** A key/value client's requests and answers. Each request is reported once, however often it's retried. */
-export type ClientSeen =
+export type ClientObservation =
   | {
       readonly kind: 'called';
       readonly client: number;
@@ -171,11 +171,11 @@ export type ClientSeen =
       readonly value: string;
     }
   | { readonly kind: 'answered'; readonly client: number; readonly number: number; readonly value: string }
-  | GaveUp
+  | ServiceLost
   | TakeoverDelayed;
 
 /** The script declares that no server is left to answer. Packets that haven't gone out by now never will. */
-export interface GaveUp {
+export interface ServiceLost {
   readonly kind: 'gave-up';
   readonly text: string | Sentence;
   /** The time of the first fault, in ms. Packets that should have gone out before then still count as lost. */
@@ -183,7 +183,7 @@ export interface GaveUp {
 }
 
 /** A server couldn't take over for `ms`, because it was paused or couldn't reach the storage. */
-export interface HeldUp extends OfServer {
+export interface TakeoverBlocked extends OfServer {
   readonly kind: 'held-up';
   readonly ms: number;
 }
@@ -198,7 +198,7 @@ export interface TakeoverDelayed {
 }
 
 /** The implementation did something that the contract forbids. `what` describes it. */
-export interface Misused {
+export interface ContractViolated {
   readonly kind: 'misused';
   readonly what: string;
 }

@@ -4,7 +4,7 @@ import { TRACE } from '@lockstep/test-harness/services';
 import type { DeferredAnswer, Device, DeviceContext, DeviceWorld } from '@lockstep/test-harness/suite';
 import { shortHex } from './hex.ts';
 import { Refusals } from './refusals.ts';
-import type { ClientSeen } from './seen.ts';
+import type { ClientObservation } from './seen.ts';
 import { say } from './words.ts';
 
 /** How many packets may queue for a server that isn't receiving. The switch drops the rest. */
@@ -157,7 +157,7 @@ export class Switch implements Device {
   }
 
   /** Reports a client's request or answer to the judges. */
-  observe(seen: ClientSeen): void {
+  observe(seen: ClientObservation): void {
     this.#world?.observe(seen);
   }
 

@@ -8,7 +8,7 @@
  * Nothing is owed if the faults may have destroyed every copy of the guest.
  */
 import type { NodeId } from '@lockstep/api';
-import type { QuietStall, Undone } from '@lockstep/test-harness/suite';
+import type { QuietStall, PendingWork } from '@lockstep/test-harness/suite';
 import type { Cluster } from './cluster.ts';
 import type { MachineBoundary } from './machine.ts';
 import { BACK_OFF_MS, FAILOVER_MS } from './numbers.ts';
@@ -27,13 +27,17 @@ export interface Period {
 }
 
 /** The lead of a quiet period's violation. */
-export interface OwedStall extends QuietStall {
+export interface BackupStall extends QuietStall {
   /** Set if only the backup is missing or behind. It names the property that says so outside a quiet period. */
   readonly owed?: 'replay' | 'redundancy';
 }
 
 /** Returns the first thing that the present servers have left undone. */
-export function undoneWork(cluster: Cluster, present: readonly NodeId[], period: Period): Undone | undefined {
+export function undoneWork(
+  cluster: Cluster,
+  present: readonly NodeId[],
+  period: Period,
+): PendingWork | undefined {
   const { live, storage, world } = cluster;
   const machine = storage.isHeld && present.includes(live) ? world.driver(live)?.machine : undefined;
   if (machine === undefined) return noSuccessor(cluster, present, period);
@@ -48,7 +52,7 @@ function noSuccessor(
   { live, storage, world }: Cluster,
   present: readonly NodeId[],
   { sinceMs, withinMs }: Period,
-): Undone | undefined {
+): PendingWork | undefined {
   const { backups, epoch } = storage;
   const isOwed = backups.length > 0 && backups.every((server) => present.includes(server));
   // The primary may have made a backup that the lab doesn't know of, so give that server time to take over.
@@ -57,13 +61,13 @@ function noSuccessor(
   return { what: say('undone/successor', { live, epoch: epoch + 1 }), actors: backups };
 }
 
-function notAlone({ live, storage }: Cluster, present: readonly NodeId[]): Undone | undefined {
+function notAlone({ live, storage }: Cluster, present: readonly NodeId[]): PendingWork | undefined {
   const { candidates, epoch } = storage;
   if (candidates.length === 0 || candidates.some((server) => present.includes(server))) return undefined;
   return { what: say('undone/alone', { live, epoch: epoch + 1 }), actors: [live] };
 }
 
-function guestWork(cluster: Cluster, machine: MachineBoundary, { sinceMs }: Period): Undone | undefined {
+function guestWork(cluster: Cluster, machine: MachineBoundary, { sinceMs }: Period): PendingWork | undefined {
   const { live } = cluster;
   const actors = [live];
   const work = workOf(cluster, machine);
@@ -85,7 +89,11 @@ function ungivenPackets({ live, storage, waitingPackets }: Cluster): number {
   return waitingPackets - (storage.epoch - 1);
 }
 
-function noFollower(cluster: Cluster, present: readonly NodeId[], needsBackup: boolean): Undone | undefined {
+function noFollower(
+  cluster: Cluster,
+  present: readonly NodeId[],
+  needsBackup: boolean,
+): PendingWork | undefined {
   const { live, storage } = cluster;
   const { backups } = storage;
   const hasBackup = backups.length > 0 && backups.every((server) => present.includes(server));

@@ -6,10 +6,10 @@ import {
   observed,
   restarts,
 } from '../../../test-harness/test/host-behaviors.ts';
-import type { Seen } from '../src/seen.ts';
+import type { PrimaryBackupObservation } from '../src/seen.ts';
 import { firstBackup, readSettings } from '../src/settings.ts';
 
-type Run = CountedRun<Seen>;
+type Run = CountedRun<PrimaryBackupObservation>;
 
 const uses = ({ of }: Run, name: string) => of('used').filter((use) => use.name === name);
 const rejected = (run: Run, name: string) => uses(run, name).filter(({ error }) => error !== undefined);
@@ -28,7 +28,7 @@ const crashesAfter = (run: Run, moments: readonly { node: string; atMs: number }
   moments.filter(({ node, atMs }) => crashedBetween(run, node, atMs, atMs + withinMs));
 const wins = (run: Run) => observed(run, 'won').map(({ server, ...won }) => ({ ...won, node: server }));
 
-const behaviors: Behaviors<Seen> = {
+const behaviors: Behaviors<PrimaryBackupObservation> = {
   ...HOST_BEHAVIORS,
   'There is no backup at first.': (run) => firstBackup(run) === undefined && run.servers.length > 1,
   'The first backup is not the second server.': (run) => (firstBackup(run) ?? 'n2') !== 'n2',

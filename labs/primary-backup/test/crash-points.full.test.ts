@@ -1,4 +1,4 @@
-import { CALM, overridesOf } from '@lockstep/test-harness/explore';
+import { FAULT_FREE_SCHEDULE, overridesOf } from '@lockstep/test-harness/explore';
 import type { CrashPoint, Schedule } from '@lockstep/test-harness/explore';
 import { buildReference, discoverLabs, runJob } from '@lockstep/test-harness/runner';
 import type { LabInfo, Row } from '@lockstep/test-harness/runner';
@@ -25,7 +25,7 @@ async function run(lab: LabInfo, scenario: string, schedules: readonly Schedule[
 
 /** Everywhere where one of these servers can crash in the scenario's calm run: after each of its effects. */
 async function crashPoints(lab: LabInfo, scenario: string, nodes: readonly string[]): Promise<CrashPoint[]> {
-  const [calm] = await run(lab, scenario, [CALM]);
+  const [calm] = await run(lab, scenario, [FAULT_FREE_SCHEDULE]);
   const effects = calm?.exploration?.effects ?? {};
   return nodes.flatMap((node) =>
     Array.from({ length: effects[node] ?? 0 }, (_, i) => ({ node, afterEffects: i + 1 })),

@@ -1,15 +1,22 @@
 import type { DiskRequest, Input } from '@lockstep/api';
-import type { Explainer, Fact, Received, Replied, Returned, Sent } from '@lockstep/test-harness/explain';
+import type {
+  Explainer,
+  Fact,
+  ReceivedFact,
+  RepliedFact,
+  ReturnedFact,
+  SentFact,
+} from '@lockstep/test-harness/explain';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { describe, expect, it } from 'vitest';
 import { suspicion } from '../explain/channel.ts';
 import { staleWrite, wrongPacket } from '../explain/outputs.ts';
 import { divergence } from '../explain/replay.ts';
 import { stall } from '../explain/stall.ts';
-import type { Seen } from '../src/seen.ts';
+import type { PrimaryBackupObservation } from '../src/seen.ts';
 import { broken } from '../src/words.ts';
 
-type Facts = Fact<Seen>[];
+type Facts = Fact<PrimaryBackupObservation>[];
 
 const SERVERS = ['n1', 'n2', 'n3'];
 const MAX_LAG = 1_000;
@@ -17,7 +24,9 @@ const TIMER: Input = { kind: 'timer' };
 const PACKET = '01';
 
 const stamp = (node: string, atMs: number) => ({ node, atMs, event: 1 });
-const see = (node: string, atMs: number, seen: Seen): Facts => [{ kind: 'seen', ...stamp(node, atMs), seen }];
+const see = (node: string, atMs: number, seen: PrimaryBackupObservation): Facts => [
+  { kind: 'seen', ...stamp(node, atMs), seen },
+];
 const device = (server: string) => ({ server, boot: 1, text: '' });
 const crash = (node: string, atMs: number): Facts => [{ kind: 'crash', ...stamp(node, atMs) }];
 const ran = (node: string, atMs: number, count: number): Facts => see(node, atMs, { kind: 'ran', count });
@@ -64,7 +73,7 @@ function copy(savedMs: number, restoredMs: number, outputs = 0): Facts {
 
 function call(from: string, to: string, atMs: number, delayMs = 1): Facts {
   const content = { value: {}, bytes: 1 };
-  const request: Sent = {
+  const request: SentFact = {
     kind: 'sent',
     ...stamp(from, atMs),
     ...content,
@@ -73,9 +82,9 @@ function call(from: string, to: string, atMs: number, delayMs = 1): Facts {
     method: 'log',
     deadlineMs: Infinity,
   };
-  const received: Received = { kind: 'received', ...stamp(to, atMs + delayMs), call: request };
-  const reply: Replied = { ...received, ...content, kind: 'replied', received, error: undefined };
-  const returned: Returned = {
+  const received: ReceivedFact = { kind: 'received', ...stamp(to, atMs + delayMs), call: request };
+  const reply: RepliedFact = { ...received, ...content, kind: 'replied', received, error: undefined };
+  const returned: ReturnedFact = {
     kind: 'returned',
     ...stamp(from, reply.atMs + 1),
     call: request,
@@ -92,7 +101,11 @@ const START = SERVERS.flatMap((node, i): Facts => [
 ]);
 
 /** Explains a run that failed after a second. Returns the summary, the rows and the rule, one on each line. */
-function explain(explainer: Explainer<Seen>, violation: Violation, ...steps: Facts[]): string {
+function explain(
+  explainer: Explainer<PrimaryBackupObservation>,
+  violation: Violation,
+  ...steps: Facts[]
+): string {
   const facts = [...START, ...steps.flat()].sort((a, b) => a.atMs - b.atMs);
   const run = {
     facts,

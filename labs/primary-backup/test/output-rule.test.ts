@@ -1,7 +1,7 @@
 import type { Causality, Moment } from '@lockstep/test-harness/suite';
 import { expect, test } from 'vitest';
 import { outputRule } from '../judges/output-rule.ts';
-import type { Seen } from '../src/seen.ts';
+import type { PrimaryBackupObservation } from '../src/seen.ts';
 
 /** No server has heard anything of another. */
 const unheard: Causality = {
@@ -12,10 +12,10 @@ const unheard: Causality = {
 };
 
 const of = { server: 'n2', boot: 3 } as const;
-const won: Seen = { ...of, kind: 'won', text: '', epoch: 2 };
-const hasBackup: Seen = { ...of, kind: 'has-backup', backups: ['n3'] };
+const won: PrimaryBackupObservation = { ...of, kind: 'won', text: '', epoch: 2 };
+const hasBackup: PrimaryBackupObservation = { ...of, kind: 'has-backup', backups: ['n3'] };
 /** A client's packet comes, the guest is given it and answers, and the answer leaves. */
-const answered: readonly Seen[] = [
+const answered: readonly PrimaryBackupObservation[] = [
   { ...of, kind: 'delivered', packet: '07' },
   { kind: 'input', count: 1, input: { kind: 'packet', packet: new Uint8Array([7]) } },
   { kind: 'output-made', count: 2, number: 5, packet: '08' },

@@ -4,7 +4,7 @@ import type { Input } from '@lockstep/api';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { Witness } from '../judges/witness.ts';
 import { START_US } from '../src/numbers.ts';
-import type { Seen } from '../src/seen.ts';
+import type { PrimaryBackupObservation } from '../src/seen.ts';
 
 /** Two or more servers whose machines are driven by hand, under the eye of one witness. */
 export class Servers {
@@ -24,7 +24,7 @@ export class Servers {
     return new Server(this, name, boot, guest);
   }
 
-  see(seen: Seen, node?: string, boot = 1): void {
+  see(seen: PrimaryBackupObservation, node?: string, boot = 1): void {
     this.#sequence++;
     const moment = { node, boot, atMs: this.atMs, sequence: this.#sequence };
     this.violation ??= this.witness.observe(seen, moment);
@@ -65,7 +65,7 @@ export class Server {
     return this.#machine.instructionCount;
   }
 
-  see(seen: Seen): void {
+  see(seen: PrimaryBackupObservation): void {
     this.#servers.see(seen, this.#name, this.#boot);
   }
 

@@ -12,7 +12,7 @@ import {
   roleAt,
   rolesOf,
 } from '@lockstep/test-harness/explain';
-import type { Evidence, Sent } from '@lockstep/test-harness/explain';
+import type { Evidence, SentFact } from '@lockstep/test-harness/explain';
 import type { LogRun } from '../src/leads.ts';
 import { say } from './words.ts';
 
@@ -20,10 +20,10 @@ import { say } from './words.ts';
 const ROUND_MS = 150;
 
 /** One or more calls that belong together, such as a candidate's RequestVote to each peer. */
-export type Calls = readonly [Sent, ...Sent[]];
+export type Calls = readonly [SentFact, ...SentFact[]];
 
 /** Returns the calls that a server made in order to win the election that it won at `wonMs`. */
-export function campaignOf(run: LogRun, node: NodeId, wonMs: number): Sent[] {
+export function campaignOf(run: LogRun, node: NodeId, wonMs: number): SentFact[] {
   const startMs = campaignStart(run, node, wonMs);
   const calls = factsOf(run, 'sent').filter((call) => call.node === node);
   return calls.filter(({ atMs }) => atMs >= startMs && atMs < wonMs);

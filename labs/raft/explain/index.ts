@@ -8,7 +8,7 @@
 import { factsOf, firstOfEach, stalledCalls } from '@lockstep/test-harness/explain';
 import type { Explainer, Finding, Stamp } from '@lockstep/test-harness/explain';
 import type { LogRun } from '../src/leads.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { ruledOutFor } from './causes.ts';
 import { figure2 } from './figure-2/index.ts';
 import { laggard } from './laggard.ts';
@@ -31,7 +31,7 @@ export const logExplainers = explainersWith(() => []);
 /** The Raft lab's explainers. */
 export const explainers = explainersWith(figure2);
 
-function explainersWith(findBreaches: (run: LogRun) => Finding[]): readonly Explainer<RaftSeen>[] {
+function explainersWith(findBreaches: (run: LogRun) => Finding[]): readonly Explainer<RaftObservation>[] {
   return [(run) => explainLog(run, findBreaches(run)), serialCalls, slowCommand];
 }
 

@@ -15,9 +15,9 @@ import {
   restartOf,
   withMajority,
 } from '@lockstep/test-harness/explain';
-import type { Finding, Observed, Role, Sent } from '@lockstep/test-harness/explain';
+import type { Finding, ObservationFact, Role, SentFact } from '@lockstep/test-harness/explain';
 import type { LogRun, LogStall } from '../src/leads.ts';
-import type { Inspected } from '../src/seen.ts';
+import type { InspectedState } from '../src/seen.ts';
 import { describeRepeats, describeReplication } from './replication.ts';
 import { describeHandling } from './trigger.ts';
 import { say } from './words.ts';
@@ -51,23 +51,23 @@ export function laggard(run: LogRun): Finding[] {
 }
 
 /** Returns what the leader has sent to `node` since it won. If `node` is the leader itself, all of its calls count. */
-function callsOfLeader(run: LogRun, leader: Role | undefined, node: NodeId): Sent[] {
+function callsOfLeader(run: LogRun, leader: Role | undefined, node: NodeId): SentFact[] {
   if (leader === undefined) return [];
   const calls = factsOf(run, 'sent').filter((call) => call.node === leader.node && call.atMs >= leader.atMs);
   return leader.node === node ? calls : calls.filter(({ to }) => to === node);
 }
 
 /** Returns what `inspect()` has shown since a server booted. */
-function statesSinceBoot(run: LogRun, node: NodeId): Observed<Inspected>[] {
+function statesSinceBoot(run: LogRun, node: NodeId): ObservationFact<InspectedState>[] {
   const bootMs = restartOf(run, node)?.atMs ?? 0;
   return observationsOf(run, 'inspected').filter((state) => state.node === node && state.atMs >= bootMs);
 }
 
-function lastState(run: LogRun, node: NodeId): Inspected | undefined {
+function lastState(run: LogRun, node: NodeId): InspectedState | undefined {
   return statesSinceBoot(run, node).at(-1)?.seen;
 }
 
-function describeState({ node, seen }: Observed<Inspected>): Sentence {
+function describeState({ node, seen }: ObservationFact<InspectedState>): Sentence {
   const { lastIndex, commitIndex, lastIncludedIndex } = seen;
   const snapshot = lastIncludedIndex > 0 ? say('snapshot', { index: lastIncludedIndex }) : '';
   return say('state', { node, lastIndex, commitIndex, snapshot });

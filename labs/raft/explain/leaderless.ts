@@ -16,7 +16,7 @@ import {
   rolesOf,
   withMajority,
 } from '@lockstep/test-harness/explain';
-import type { Finding, Role, Sent } from '@lockstep/test-harness/explain';
+import type { Finding, Role, SentFact } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { LogRun, LogStall } from '../src/leads.ts';
 import { describeRound, type Calls } from './campaigns.ts';
@@ -136,7 +136,7 @@ function highestTermAt(run: LogRun, nodes: readonly NodeId[], atMs: number): num
 }
 
 /** Returns the last round of requests of each of a few candidates. */
-function lastRounds(run: LogRun, calls: readonly Sent[]): Calls[] {
+function lastRounds(run: LogRun, calls: readonly SentFact[]): Calls[] {
   const settled = calls.filter(({ atMs }) => atMs < run.endMs - IN_FLIGHT_MS);
   const byCandidate = nonEmptyGroups(settled, ({ node }) => node);
   // The candidates that have committed most come first, because the others may be rightly rejected.
@@ -152,7 +152,7 @@ function lastRounds(run: LogRun, calls: readonly Sent[]): Calls[] {
 }
 
 /** Returns a clause about elections that keep colliding, or an empty one if most don't. */
-function describeSplitVotes(run: LogRun, calls: readonly Sent[]): Sentence | '' {
+function describeSplitVotes(run: LogRun, calls: readonly SentFact[]): Sentence | '' {
   const byTerm = nonEmptyGroups(calls, ({ node, atMs }) => roleAt(run, node, atMs)?.term);
   const all = byTerm.length;
   const count = byTerm.filter((termCalls) => hasSimultaneousCandidates(run, termCalls)).length;
@@ -169,7 +169,7 @@ function hasSimultaneousCandidates(run: LogRun, termCalls: Calls): boolean {
 }
 
 /** A voter may answer with a call of its own, but only a candidate enters a term before it gets a call of that term. */
-function isFromCandidate(run: LogRun, { node, atMs }: Sent, termCalls: Calls): boolean {
+function isFromCandidate(run: LogRun, { node, atMs }: SentFact, termCalls: Calls): boolean {
   const enteredMs = roleAt(run, node, atMs)?.atMs ?? atMs;
   const wasAsked = termCalls.some(({ received }) => received?.node === node && received.atMs <= enteredMs);
   return !wasAsked;

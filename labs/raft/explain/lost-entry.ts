@@ -22,7 +22,7 @@ import {
   restartOf,
   roleAt,
 } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Move, Sent } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, Move, SentFact } from '@lockstep/test-harness/explain';
 import type { LogRun, LostEntry } from '../src/leads.ts';
 import { campaignOf, describeRound } from './campaigns.ts';
 import { describeRestart, seemsIntact } from './restarts.ts';
@@ -46,7 +46,7 @@ interface Entry {
 /** The election of a leader that should have had the entry. */
 interface Election {
   readonly leader: NodeId;
-  readonly calls: readonly Sent[];
+  readonly calls: readonly SentFact[];
   readonly startMs: number;
   readonly wonMs: number;
 }
@@ -217,7 +217,7 @@ function receivedButNotStored(
 }
 
 /** We don't know the reply's format, so an error or any flag that is false counts. */
-function wasRefused({ reply }: Sent): boolean {
+function wasRefused({ reply }: SentFact): boolean {
   if (reply?.error !== undefined) return true;
   return fieldsOf(reply?.value).some(([, field]) => field === false);
 }

@@ -3,15 +3,15 @@
  * nothing more, or the later heartbeats didn't arrive. The two have different fixes, so the report says which it was.
  */
 import { describeCall, factsOf, leadOf, rolesOf } from '@lockstep/test-harness/explain';
-import type { Finding, Role, Sent } from '@lockstep/test-harness/explain';
+import type { Finding, Role, SentFact } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
-import type { LogRun, Unprovoked } from '../src/leads.ts';
+import type { LogRun, NeedlessElection } from '../src/leads.ts';
 import { describeHandling } from './trigger.ts';
 import { say } from './words.ts';
 
 /** Shows what a server had last received when it ended a term for no reason. */
 export function needlessElection(run: LogRun): Finding[] {
-  const lead = leadOf<Unprovoked>(run, 'unprovoked');
+  const lead = leadOf<NeedlessElection>(run, 'unprovoked');
   return lead === undefined ? [] : [describeNewTerm(run, lead)];
 }
 
@@ -29,7 +29,7 @@ export function describeNewTerm(run: LogRun, { node, atMs }: Pick<Role, 'node' |
   const last = factsOf(run, 'received').findLast((request) => request.node === node && request.atMs < atMs);
   if (last === undefined) return { events };
   const from = last.call.node;
-  const isMissed = (call: Sent): boolean =>
+  const isMissed = (call: SentFact): boolean =>
     call.node === from && call.to === node && call.atMs > last.call.atMs && call.atMs < atMs;
   const count = factsOf(run, 'sent').filter(isMissed).length;
   const missed = say(count > 0 ? 'requests missed' : 'no requests missed', { from, count });

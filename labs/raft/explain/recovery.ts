@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '@lockstep/api';
 import { describeWrite, factsOf, observationsOf, quote } from '@lockstep/test-harness/explain';
-import type { Finding, Stamp, Wrote } from '@lockstep/test-harness/explain';
+import type { Finding, Stamp, DiskWriteFact } from '@lockstep/test-harness/explain';
 import type { LogRun } from '../src/leads.ts';
 import { changesAt } from './restarts.ts';
 import { say } from './words.ts';
@@ -13,7 +13,7 @@ import { say } from './words.ts';
 const MAX_KEYS = 3;
 
 /** The durable keys, each with the write that set it. */
-type Disk = ReadonlyMap<string, Wrote>;
+type Disk = ReadonlyMap<string, DiskWriteFact>;
 
 /** A server's latest restart. */
 interface Restart {
@@ -21,7 +21,7 @@ interface Restart {
   readonly boot: Stamp;
   readonly disk: Disk;
   /** The writes that the crash discarded. */
-  readonly lost: readonly Wrote[];
+  readonly lost: readonly DiskWriteFact[];
 }
 
 /** Finds a server that restarted with a gap in its log, or without reading all of its state. */
@@ -50,8 +50,8 @@ function latestRestart(run: LogRun, node: NodeId): Restart | undefined {
   return { crash, boot, disk: diskAfter(durable), lost };
 }
 
-function diskAfter(writes: readonly Wrote[]): Disk {
-  const disk = new Map<string, Wrote>();
+function diskAfter(writes: readonly DiskWriteFact[]): Disk {
+  const disk = new Map<string, DiskWriteFact>();
   for (const write of writes) {
     for (const [key, value] of write.entries) {
       if (value === undefined) disk.delete(key);
@@ -86,7 +86,7 @@ function gapInLog(run: LogRun, { crash, boot, disk, lost }: Restart): Finding[] 
   return [];
 }
 
-function findLaterEntry(disk: Disk, lostKey: string): { key: string; write: Wrote } | undefined {
+function findLaterEntry(disk: Disk, lostKey: string): { key: string; write: DiskWriteFact } | undefined {
   const lost = splitKey(lostKey);
   for (const [key, write] of disk) {
     const { stem, index } = splitKey(key);

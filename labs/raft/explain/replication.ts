@@ -5,7 +5,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { describeCalls, fieldsOf, IN_FLIGHT_MS, kindsOfCalls } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Sent } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, SentFact } from '@lockstep/test-harness/explain';
 import type { LogRun } from '../src/leads.ts';
 import type { Calls } from './campaigns.ts';
 import { say } from './words.ts';
@@ -23,17 +23,17 @@ const MAX_KINDS = 2;
 export function describeReplication(
   run: LogRun,
   node: NodeId,
-  sent: readonly Sent[],
+  sent: readonly SentFact[],
   sinceMs: number,
 ): Finding {
   const last = sent.at(-1);
   if (last === undefined) return {};
   const halfwayMs = (sinceMs + run.endMs) / 2;
-  const isRecent = ({ atMs }: Sent): boolean => atMs >= halfwayMs;
+  const isRecent = ({ atMs }: SentFact): boolean => atMs >= halfwayMs;
   if (!isRecent(last)) return { evidence: [describeRepeats([last])] };
 
   // A call that was still in flight when the run ended would look like a lost one.
-  const isSettled = ({ atMs, returned }: Sent): boolean =>
+  const isSettled = ({ atMs, returned }: SentFact): boolean =>
     returned !== undefined || atMs < run.endMs - IN_FLIGHT_MS;
   const settled = sent.filter((call) => call.atMs >= sinceMs && isSettled(call));
   const arrived = settled.filter(({ received }) => received !== undefined);
@@ -53,7 +53,7 @@ export function describeRepeats(calls: Calls): Evidence {
 
 /** A transfer that has stopped, such as a snapshot's, matters more than the heartbeats after it. */
 function describeStoppedTransfer(
-  sent: readonly Sent[],
+  sent: readonly SentFact[],
   shown: readonly Calls[],
   sinceMs: number,
 ): Evidence | false {

@@ -13,9 +13,9 @@ import {
   observationsOf,
   restartOf,
 } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Stamp, Wrote } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, Stamp, DiskWriteFact } from '@lockstep/test-harness/explain';
 import type { LogRun } from '../src/leads.ts';
-import type { Inspected } from '../src/seen.ts';
+import type { InspectedState } from '../src/seen.ts';
 import { say } from './words.ts';
 
 /** The fields of `inspect()` that must survive a crash. */
@@ -57,7 +57,7 @@ function hasFinishedBooting(run: LogRun, boot: Stamp, byMs: number): boolean {
 }
 
 /** Returns the last write of each kind, newest first. Otherwise a run of entries would hide the write of the vote. */
-function lastWritesBefore(run: LogRun, boot: Stamp): Wrote[] {
+function lastWritesBefore(run: LogRun, boot: Stamp): DiskWriteFact[] {
   const writes = factsOf(run, 'wrote').filter(({ node, atMs }) => node === boot.node && atMs < boot.atMs);
   const newestFirst = writes
     .filter((write) => write.entries.length > 0 && !isHarmlessLoss(run, write))
@@ -79,7 +79,7 @@ function forgottenVote(run: LogRun, boot: Stamp): NodeId | undefined {
 }
 
 /** Writes are of one kind if their keys differ only in numbers, like `log/7` and `log/8`. */
-function kindOfWrite({ entries }: Wrote): string {
+function kindOfWrite({ entries }: DiskWriteFact): string {
   const stems = entries.map(([key]) => key.replace(/\d+/g, ''));
   return [...new Set(stems)].join();
 }
@@ -121,7 +121,7 @@ export function changesAt(run: LogRun, boot: Stamp): Sentence[] | undefined {
   return changes;
 }
 
-function statesAround(run: LogRun, boot: Stamp): Record<'before' | 'after', Inspected | undefined> {
+function statesAround(run: LogRun, boot: Stamp): Record<'before' | 'after', InspectedState | undefined> {
   const states = observationsOf(run, 'inspected').filter(({ node }) => node === boot.node);
   return {
     before: states.findLast(({ atMs }) => atMs < boot.atMs)?.seen,

@@ -3,8 +3,8 @@
  * or one of them counted wrongly. We show both elections, and look for that server.
  */
 import { leadOf, listNodes, methodOf, nonEmptyGroups, shapeOf } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Received, Replied, Stamp } from '@lockstep/test-harness/explain';
-import type { LogRun, Rivals } from '../src/leads.ts';
+import type { Evidence, Finding, ReceivedFact, RepliedFact, Stamp } from '@lockstep/test-harness/explain';
+import type { LogRun, TwoLeaders } from '../src/leads.ts';
 import { campaignOf, describeRound, isRejection } from './campaigns.ts';
 import { describeRestart } from './restarts.ts';
 import { say } from './words.ts';
@@ -15,9 +15,9 @@ const MAX_PHASES = 2;
 /** How one of the leaders won. */
 interface Election {
   /** The arrivals of its requests. */
-  readonly requests: readonly Received[];
+  readonly requests: readonly ReceivedFact[];
   /** The replies that it had when it won. */
-  readonly replies: readonly Replied[];
+  readonly replies: readonly RepliedFact[];
   readonly evidence: readonly Evidence[];
 }
 
@@ -26,7 +26,7 @@ type Pair<Step> = readonly [first: Step, second: Step];
 
 /** Shows the replies with which two servers won the same term, and the restart of a server that answered both. */
 export function rivals(run: LogRun): Finding[] {
-  const { winners = [] } = leadOf<Rivals>(run, 'rivals') ?? {};
+  const { winners = [] } = leadOf<TwoLeaders>(run, 'rivals') ?? {};
   if (winners.length === 0) return [];
   const elections = winners.map((winner) => electionOf(run, winner));
   const [first, second] = elections;
@@ -42,10 +42,10 @@ export function rivals(run: LogRun): Finding[] {
   return [{ summary, decision: secondVote, evidence: [...rounds, ...describeRestartBetween(run, suspects)] }];
 }
 
-function electionOf(run: LogRun, { node, atMs: wonMs }: Rivals['winners'][number]): Election {
+function electionOf(run: LogRun, { node, atMs: wonMs }: TwoLeaders['winners'][number]): Election {
   const phases = nonEmptyGroups(campaignOf(run, node, wonMs), methodOf).slice(0, MAX_PHASES);
-  const requests: Received[] = [];
-  const replies: Replied[] = [];
+  const requests: ReceivedFact[] = [];
+  const replies: RepliedFact[] = [];
   for (const { received, returned } of phases.flat()) {
     if (received !== undefined) requests.push(received);
     if (returned === undefined || returned.atMs > wonMs) continue;
@@ -70,7 +70,7 @@ function pairByNode<Step extends Stamp>(
 }
 
 /** We don't know the replies' format, so any two of the same shape count, unless they are rejections. */
-function isDoubleVote([first, second]: Pair<Replied>): boolean {
+function isDoubleVote([first, second]: Pair<RepliedFact>): boolean {
   return shapeOf(second.value) === shapeOf(first.value) && !isRejection(second.value);
 }
 

@@ -3,7 +3,7 @@
  * heartbeat only after the call to n2 has timed out, and starts an election.
  */
 import { factsOf, methodOf } from '@lockstep/test-harness/explain';
-import type { Finding, Sent } from '@lockstep/test-harness/explain';
+import type { Finding, SentFact } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import type { LogRun } from '../src/leads.ts';
 import { say } from './words.ts';
@@ -13,8 +13,8 @@ const LONG_MS = 150;
 
 /** A call that was sent only once another had failed. */
 interface Delay {
-  readonly sent: Sent;
-  readonly failed: Sent;
+  readonly sent: SentFact;
+  readonly failed: SentFact;
 }
 
 /** Reports that a server's request to one peer had to wait until its call to another peer had failed. */
@@ -46,6 +46,6 @@ function lastDelay(run: LogRun): Delay | undefined {
   return delay;
 }
 
-function isToNextPeer(failed: Sent, sent: Sent): boolean {
+function isToNextPeer(failed: SentFact, sent: SentFact): boolean {
   return failed.node === sent.node && failed.method === sent.method && failed.to !== sent.to;
 }

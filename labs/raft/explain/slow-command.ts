@@ -1,10 +1,10 @@
 /* Explains a missed limit on latency, as when a leader sends a new entry only with its next heartbeat. */
 import { observationsOf, slowRequest } from '@lockstep/test-harness/explain';
 import type { Explainer } from '@lockstep/test-harness/explain';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 
 /** Times a command from `start` until its leader applies it. */
-export const slowCommand: Explainer<RaftSeen> = slowRequest<RaftSeen>((run) => {
+export const slowCommand: Explainer<RaftObservation> = slowRequest<RaftObservation>((run) => {
   const proposals = observationsOf(run, 'proposed');
   const pending = new Map(proposals.map((proposal) => [proposal.seen.command, proposal]));
   return observationsOf(run, 'applied').flatMap((apply) => {

@@ -11,7 +11,7 @@ import {
   quote,
   restartOf,
 } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Wrote } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, DiskWriteFact } from '@lockstep/test-harness/explain';
 import type { LogRun } from '../src/leads.ts';
 import { say } from './words.ts';
 
@@ -70,6 +70,6 @@ function culpritsOf({ violation }: LogRun): unknown[] {
   return Object.values(clause.values).flat();
 }
 
-function isInFlight({ durableMs, lostMs }: Wrote): boolean {
+function isInFlight({ durableMs, lostMs }: DiskWriteFact): boolean {
   return durableMs === undefined && lostMs === undefined;
 }

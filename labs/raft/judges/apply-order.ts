@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Occurrence, Violation } from '@lockstep/test-harness/suite';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { broken, type Property } from '../src/words.ts';
 
 interface Progress extends Occurrence {
@@ -16,10 +16,10 @@ interface Progress extends Occurrence {
  * from its last included index; a snapshot must never roll the service back (§7). Terms never decrease along the log,
  * because leaders only append entries of their own term.
  */
-export function applyOrder(): Judge<RaftSeen> {
+export function applyOrder(): Judge<RaftObservation> {
   const nodes = new Map<NodeId, Progress>();
 
-  function check(seen: RaftSeen & { kind: 'applied' | 'restored' }, last: Progress, node: NodeId) {
+  function check(seen: RaftObservation & { kind: 'applied' | 'restored' }, last: Progress, node: NodeId) {
     const { index } = seen;
     if (seen.kind === 'restored') return checkRestored(index, last, node);
     if (index <= last.index) {

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { misused } from '@lockstep/test-harness/suite';
 import type { Judge, Violation } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { broken, type Property } from '../src/words.ts';
 
 /**
@@ -12,7 +12,7 @@ import { broken, type Property } from '../src/words.ts';
  * - A server that accepts a command reports itself as the leader of that term, and names no other leader.
  * - `onLeader` is called once per term.
  */
-export function contract(): Judge<RaftSeen> {
+export function contract(): Judge<RaftObservation> {
   const led = new Map<NodeId, { readonly boot: number; readonly terms: Set<number> }>();
 
   function becameLeader(term: number, node: NodeId, boot: number): Violation | undefined {

@@ -1,8 +1,8 @@
 import type { NodeId } from '@lockstep/api';
 import type { Value } from '@lockstep/sentences';
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
-import type { Rivals } from '../src/leads.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { TwoLeaders } from '../src/leads.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
 
 /**
@@ -12,7 +12,7 @@ import { broken, say, type Property } from '../src/words.ts';
  * command. After a restart, the same server counts as a different leader: the votes were cast for its previous boot,
  * and its log may have changed since.
  */
-export function electionSafety(): Judge<RaftSeen> {
+export function electionSafety(): Judge<RaftObservation> {
   const leaders = new Map<number, Claim>();
   /** For each server that last reported being the leader, the term that it reported. */
   const leading = new Map<NodeId, { readonly boot: number; readonly term: number }>();
@@ -36,7 +36,7 @@ export function electionSafety(): Judge<RaftSeen> {
       ? broken(
           'election safety/two leaders',
           { node, term, leader, since, cause: restarts.blame(term) },
-          { events, lead: { kind: 'rivals', winners: [first, { node, atMs }] } satisfies Rivals },
+          { events, lead: { kind: 'rivals', winners: [first, { node, atMs }] } satisfies TwoLeaders },
         )
       : broken(
           'election safety/kept',

@@ -1,5 +1,5 @@
 import type { Judge, WorldView } from '@lockstep/test-harness/suite';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { applyOrder } from './apply-order.ts';
 import { contract } from './contract.ts';
 import { electionSafety } from './election-safety.ts';
@@ -15,7 +15,7 @@ import { validity } from './validity.ts';
 /**
  * Creates the judges for one run. If an observation violates several properties, the first in this list is reported.
  */
-export function judges(world: WorldView): readonly Judge<RaftSeen>[] {
+export function judges(world: WorldView): readonly Judge<RaftObservation>[] {
   const isStrict = world.settings['isStrict'] === true;
   const isRaft = world.settings['isRaft'] !== false;
   return [

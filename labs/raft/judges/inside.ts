@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
-import type { Inspected, RaftSeen } from '../src/seen.ts';
+import type { InspectedState, RaftObservation } from '../src/seen.ts';
 import { broken, say } from '../src/words.ts';
 
 /*
@@ -14,7 +14,7 @@ import { broken, say } from '../src/words.ts';
  * Log matching (Raft, Figure 3): if two logs have an entry with the same index and term, they are identical up to
  * that entry.
  */
-export function logMatching(): Judge<RaftSeen> {
+export function logMatching(): Judge<RaftObservation> {
   const entries = new Map<
     string,
     { readonly command: Command; readonly previous: number; readonly node: NodeId }
@@ -54,7 +54,7 @@ interface Commit {
  * Leader completeness (Raft, Figure 3): the log of a new leader holds every entry committed in earlier terms. So no
  * later request conflicts with such an entry, and no server has a reason to delete it.
  */
-export function logCompleteness(): Judge<RaftSeen> {
+export function logCompleteness(): Judge<RaftObservation> {
   const logs = new Map<NodeId, Map<number, number>>();
   const roles = new Map<NodeId, string>();
   const committed = new Map<number, Commit>();
@@ -97,8 +97,8 @@ export function logCompleteness(): Judge<RaftSeen> {
  *
  * @param isRaft false for other algorithms, where a server that has backed the loser may go on to follow the winner.
  */
-export function ownState(isRaft = true): Judge<RaftSeen> {
-  const before = new Map<NodeId, { readonly seen: Inspected; readonly boot: number }>();
+export function ownState(isRaft = true): Judge<RaftObservation> {
+  const before = new Map<NodeId, { readonly seen: InspectedState; readonly boot: number }>();
 
   return advisory('persistent state', (seen, node, { boot }) => {
     const known = before.get(node);
@@ -130,7 +130,7 @@ export function ownState(isRaft = true): Judge<RaftSeen> {
 function updateTerms(
   logs: Map<NodeId, Map<number, number>>,
   node: NodeId,
-  seen: Inspected,
+  seen: InspectedState,
 ): ReadonlyMap<number, number> {
   const terms = logs.getOrInsertComputed(node, () => new Map());
   for (const index of terms.keys()) {
@@ -143,8 +143,8 @@ function updateTerms(
 
 function advisory(
   property: string,
-  check: (seen: Inspected, node: NodeId, moment: Moment) => Violation | undefined,
-): Judge<RaftSeen> {
+  check: (seen: InspectedState, node: NodeId, moment: Moment) => Violation | undefined,
+): Judge<RaftObservation> {
   return {
     property,
     advisory: true,

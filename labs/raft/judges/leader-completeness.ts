@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Moment, Occurrence, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
 import { rounded } from './election-safety.ts';
 import { Terms } from './terms.ts';
@@ -28,7 +28,7 @@ interface Snapshot extends Occurrence {
  * This judge also checks that a leader only appends (Figure 3). Within one term its indexes must increase without
  * gaps, because Raft adds no entries of its own.
  */
-export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<RaftSeen> {
+export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<RaftObservation> {
   const terms = new Terms(settings);
   const committed: Witness[] = [];
   const sampled = new Map<NodeId, { readonly boot: number; readonly applied: number }>();
@@ -39,7 +39,7 @@ export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<
     Occurrence & { readonly boot: number; readonly term: number; readonly index: number }
   >();
 
-  function learn(seen: RaftSeen & { kind: 'status' }, { node = '', boot, atMs }: Moment): void {
+  function learn(seen: RaftObservation & { kind: 'status' }, { node = '', boot, atMs }: Moment): void {
     const before = sampled.get(node);
     const from = before?.boot === boot ? before.applied : 0;
     sampled.set(node, { boot, applied: seen.applied });
@@ -50,7 +50,7 @@ export function leaderCompleteness(settings: WorldView['settings'] = {}): Judge<
   }
 
   function check(
-    seen: RaftSeen & { kind: 'proposed' },
+    seen: RaftObservation & { kind: 'proposed' },
     { node = '', boot, atMs }: Moment,
   ): Violation | undefined {
     const { index, term, command } = seen;

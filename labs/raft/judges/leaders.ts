@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Occurrence, Violation } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { broken, type Property } from '../src/words.ts';
 
 /** A server's report of a `leaderHint`. */
@@ -14,7 +14,7 @@ interface Hint extends Occurrence {
  * A `leaderHint` must name the leader of the term that it comes with. A hint can arrive before its term has a leader,
  * so the judge keeps it until then.
  */
-export function leaderHints(): Judge<RaftSeen> {
+export function leaderHints(): Judge<RaftObservation> {
   const leaders = new Map<number, NodeId>();
   const unchecked = new Map<number, Hint[]>();
 
@@ -46,7 +46,7 @@ export function leaderHints(): Judge<RaftSeen> {
  * A server must accept commands from the moment it calls `onLeader` until it steps down. So if it rejects a command
  * after calling `onLeader`, it must not accept another command in that term.
  */
-export function acceptsFromOnLeader(): Judge<RaftSeen> {
+export function acceptsFromOnLeader(): Judge<RaftObservation> {
   const announced = new Map<NodeId, { readonly term: number; refusal?: Occurrence }>();
 
   return {
@@ -64,7 +64,7 @@ export function acceptsFromOnLeader(): Judge<RaftSeen> {
 }
 
 /** Checks that each applied command directly follows the command that its leader accepted before it. */
-export function predecessors(): Judge<RaftSeen> {
+export function predecessors(): Judge<RaftObservation> {
   const firstIndexes = new Map<number, number>();
   const appliedTerms: number[] = [];
 

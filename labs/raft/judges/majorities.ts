@@ -3,7 +3,7 @@ import type { MajorityEvent } from '@lockstep/test-harness/judges';
 import type { Judge, WorldView } from '@lockstep/test-harness/suite';
 import { show } from '../src/commands.ts';
 import { isOneOfMany } from '../src/payloads.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 
 /**
@@ -13,7 +13,7 @@ import { say } from '../src/words.ts';
  */
 export function majorities(
   world: Pick<WorldView, 'servers' | 'settings' | 'causality' | 'isUp' | 'isWriting'>,
-): Judge<RaftSeen> {
+): Judge<RaftObservation> {
   const isDurable = world.settings['isDurable'] === true;
   const isStrict = world.settings['isStrict'] === true;
   let lastApplied = 0;
@@ -28,7 +28,10 @@ export function majorities(
   });
 }
 
-function read(seen: RaftSeen, isDurable: boolean): MajorityEvent | readonly MajorityEvent[] | undefined {
+function read(
+  seen: RaftObservation,
+  isDurable: boolean,
+): MajorityEvent | readonly MajorityEvent[] | undefined {
   switch (seen.kind) {
     case 'status': {
       const { term } = seen;

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Occurrence } from '@lockstep/test-harness/suite';
 import type { StaleRead } from '../src/leads.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
 
 /** The highest index that any server has applied. */
@@ -15,7 +15,7 @@ interface Latest extends Occurrence {
  * A read index must cover every command that any server had applied when the read started (Raft dissertation §6.4).
  * It must also be an index that exists, or the service would wait for it forever.
  */
-export function linearizableReads(): Judge<RaftSeen> {
+export function linearizableReads(): Judge<RaftObservation> {
   let latest: Latest | undefined;
   let lastProposed = 0;
   const atStart = new Map<string, { readonly before: Latest | undefined; readonly sinceMs: number }>();

@@ -4,7 +4,7 @@ import type { Judge, Moment, Violation, WorldView } from '@lockstep/test-harness
 import { CHANGED } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
 import { FALSY_SNAPSHOT } from '../src/payloads.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
 import { rounded } from './election-safety.ts';
 import { Terms, type FirstApplied } from './terms.ts';
@@ -15,7 +15,7 @@ import { Terms, type FirstApplied } from './terms.ts';
  * applied entry is committed and committed entries are durable (§5.4). Snapshots are checked against the entries that
  * they replace (§7).
  */
-export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<RaftSeen> {
+export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<RaftObservation> {
   const terms = new Terms(settings);
   const boots = new Map<NodeId, number>();
   /** The last index in each server's latest snapshot. */
@@ -43,7 +43,7 @@ export function stateMachineSafety(settings: WorldView['settings'] = {}): Judge<
     return broken('state machine safety/term', { ...values, term, first: first.term }, events);
   }
 
-  function checkSnapshot(seen: RaftSeen & { kind: 'restored' }, node: NodeId): Violation | undefined {
+  function checkSnapshot(seen: RaftObservation & { kind: 'restored' }, node: NodeId): Violation | undefined {
     const { index, term, data } = seen;
     if (data === undefined && terms.at(index)?.command.startsWith(FALSY_SNAPSHOT) !== true)
       return broken('state machine safety/snapshot without data', { node, index });

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { broken, type Property } from '../src/words.ts';
 
 interface Known {
@@ -21,7 +21,7 @@ interface Known {
  * - After a restart, a server's term is at least the last term in which it was the leader, because a leader has
  *   persisted its term (Figure 2). A crash may lose a term that the server had only received and not yet persisted.
  */
-export function termMonotonicity(): Judge<RaftSeen> {
+export function termMonotonicity(): Judge<RaftObservation> {
   const nodes = new Map<NodeId, Known>();
 
   function at({ node, boot }: Moment): Known | undefined {

@@ -4,7 +4,7 @@ import type { Moment, Occurrence, Violation, WorldView } from '@lockstep/test-ha
 import type { LostEntry } from '../src/leads.ts';
 import { showAmong } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 
 /** The first time that any server applied an index. */
@@ -32,7 +32,7 @@ export class Terms {
     this.#isRaft = settings['isRaft'] !== false;
   }
 
-  observe(seen: RaftSeen, { node = '', boot, atMs }: Moment): void {
+  observe(seen: RaftObservation, { node = '', boot, atMs }: Moment): void {
     if (seen.kind === 'status' || seen.kind === 'became-leader') this.#current.set(node, seen.term);
     if (seen.kind === 'became-leader') this.#elections.set(seen.term, { node, atMs });
     if (seen.kind !== 'applied' || this.#applied[seen.index - 1] !== undefined) return;

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Judge, Moment, Violation, WorldView } from '@lockstep/test-harness/suite';
 import { CHANGED, show } from '../src/commands.ts';
 import type { Command } from '../src/commands.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
 
 interface Proposal {
@@ -20,11 +20,14 @@ const HOP_MS = 0.05;
  * must never be applied. A command also can't be applied sooner than the network allows. The leader needs at least
  * one round trip to commit it, and the other servers must receive it first.
  */
-export function validity(world: Pick<WorldView, 'servers'>): Judge<RaftSeen> {
+export function validity(world: Pick<WorldView, 'servers'>): Judge<RaftObservation> {
   const proposals = new Map<Command, Proposal>();
   const needsAnswer = world.servers.length > 1;
 
-  function check(seen: RaftSeen & { kind: 'applied' }, { node = '', atMs }: Moment): Violation | undefined {
+  function check(
+    seen: RaftObservation & { kind: 'applied' },
+    { node = '', atMs }: Moment,
+  ): Violation | undefined {
     const { command, index, term } = seen;
     const proposal = proposals.get(command);
     if (command === CHANGED)

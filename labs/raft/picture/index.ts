@@ -2,17 +2,17 @@ import { brief, circleOf, findPart, hasString, namedIn, nthValue } from '@lockst
 import type {
   Chip,
   Machine,
-  Offer,
+  ActionButton,
   Painter,
-  Replied,
+  RepliedFact,
   Row,
   Scene,
-  Sent,
+  SentFact,
   Text,
   Tone,
 } from '@lockstep/test-harness/explain';
 import { show } from '../src/commands.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { CHALLENGES } from './challenges.ts';
 import { operationOf, Servers, type Server } from './servers.ts';
 import { say } from './words.ts';
@@ -23,7 +23,7 @@ const SLOTS = 8;
 const TONES = { follower: 'active', candidate: 'warn', leader: 'good' } as const;
 
 /** Draws the servers in a circle, each with its role, its term and the end of its log. */
-export function picture(scene: Scene): Painter<RaftSeen> {
+export function picture(scene: Scene): Painter<RaftObservation> {
   const servers = new Servers(scene);
   const circle = circleOf(scene, scene.servers);
   const shown = servers.all.filter(({ node }) => circle.nodes.includes(node));
@@ -64,7 +64,7 @@ export function picture(scene: Scene): Painter<RaftSeen> {
 }
 
 /** Finds entries by their commands. Paxos and Zab use this picture too, and their other messages keep their names. */
-function labelOf(message: Sent | Replied, { accepted }: Servers): Text | undefined {
+function labelOf(message: SentFact | RepliedFact, { accepted }: Servers): Text | undefined {
   const commands = [...accepted.values()].flat().filter((command) => hasString(message.value, command));
   if (commands.length > 0) return say('entries', { values: commands.map((one) => `"${operationOf(one)}"`) });
   if (message.kind === 'replied') return undefined;
@@ -116,7 +116,7 @@ function slotOf({ log, applied, compacted }: Server, index: number, { committed 
     : { ...chip, look: 'solid', tone: 'bad', title: say('conflict', { ...facts, other: show(other) }) };
 }
 
-function offersOf({ node, role }: Server, value: string): Offer[] {
+function offersOf({ node, role }: Server, value: string): ActionButton[] {
   return [
     {
       label: say('time out', {}),

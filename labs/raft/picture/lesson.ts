@@ -1,7 +1,7 @@
 import { inGrid, label, wires } from '@lockstep/test-harness/explain';
-import type { Loose, Painter, Piece, Scene } from '@lockstep/test-harness/explain';
+import type { UnplacedChip, Painter, Piece, Scene } from '@lockstep/test-harness/explain';
 import lab from '../lab.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { picture as playground } from './index.ts';
 import { operationOf, Servers, type Server } from './servers.ts';
 import { say } from './words.ts';
@@ -14,11 +14,11 @@ const PLACES = [
 ];
 
 /** Draws three servers, each next to its log, and what the client has heard about its writes. */
-function picture(scene: Scene): Painter<RaftSeen> {
+function picture(scene: Scene): Painter<RaftObservation> {
   const servers = new Servers(scene);
   const roles = playground(scene);
   const writes: { readonly node: string; readonly index: number; readonly command: string }[] = [];
-  const answerTo = ({ node, index, command }: (typeof writes)[number]): Loose => {
+  const answerTo = ({ node, index, command }: (typeof writes)[number]): UnplacedChip => {
     const id = `answer ${operationOf(command)}`;
     const committed = servers.all
       .filter(({ applied }) => applied >= index)
@@ -58,7 +58,7 @@ function picture(scene: Scene): Painter<RaftSeen> {
 }
 
 function logOf({ node, log, applied }: Server, { x, y }: { x: number; y: number }): Piece[] {
-  const entries = log.flatMap((entry): Loose[] => {
+  const entries = log.flatMap((entry): UnplacedChip[] => {
     if (entry === undefined) return [];
     const look =
       entry.index > applied ? ({ look: 'dashed' } as const) : ({ look: 'solid', tone: 'good' } as const);

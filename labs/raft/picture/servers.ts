@@ -1,13 +1,13 @@
 import type { NodeId } from '@lockstep/api';
 import type { Fact, Scene } from '@lockstep/test-harness/explain';
 import type { Command } from '../src/commands.ts';
-import type { Inspected, InspectedEntry, RaftSeen } from '../src/seen.ts';
+import type { InspectedState, InspectedEntry, RaftObservation } from '../src/seen.ts';
 import { say } from './words.ts';
 
 /** A server's state. A server that is down keeps its last term and log. */
 export interface Server {
   readonly node: NodeId;
-  role: Inspected['role'];
+  role: InspectedState['role'];
   term: number;
   votedFor?: NodeId | undefined;
   applied: number;
@@ -54,7 +54,7 @@ export class Servers {
   }
 
   /** Returns true if a state may have changed. */
-  see(fact: Fact<RaftSeen>): boolean {
+  see(fact: Fact<RaftObservation>): boolean {
     if (fact.kind !== 'seen' && fact.kind !== 'crash') return false;
     const server = this.all.find(({ node }) => node === fact.node);
     if (server === undefined) return false;
@@ -63,7 +63,7 @@ export class Servers {
     return true;
   }
 
-  #observe(server: Server, seen: RaftSeen): void {
+  #observe(server: Server, seen: RaftObservation): void {
     const { node } = server;
     if (seen.kind === 'offered') this.writes++;
     else if (seen.kind === 'refused')
@@ -88,7 +88,7 @@ export class Servers {
     }
   }
 
-  #inspect(server: Server, { role, currentTerm, votedFor, lastIndex, entries }: Inspected): void {
+  #inspect(server: Server, { role, currentTerm, votedFor, lastIndex, entries }: InspectedState): void {
     // The starter's `inspect()` is stale if the student keeps the term elsewhere.
     if (currentTerm !== server.term) return;
     const { node, term, log } = server;

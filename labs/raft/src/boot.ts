@@ -2,11 +2,16 @@ import { RAFT_CONTRACT } from '@lockstep/api';
 import type { Raft, RaftFactory } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { forAnother, notAFunction, refused, whenMade } from '@lockstep/test-harness/services';
+import {
+  wrongContractError,
+  notAFunction,
+  refused,
+  withFactoryResult,
+} from '@lockstep/test-harness/services';
 import { Driver } from './driver.ts';
 import { Service } from './service.ts';
 import type { ServiceSettings } from './service.ts';
-import type { RaftSeen } from './seen.ts';
+import type { RaftObservation } from './seen.ts';
 import { say } from './words.ts';
 
 /** The scope of Raft's messages, disk names and counters on every server. */
@@ -18,7 +23,7 @@ export const RAFT_SCOPE = 'raft';
  *
  * @param entry the implementation's entry file, for error messages.
  */
-export function boot(context: BootContext<RaftSeen>, entry = 'raft.ts'): Driver | Promise<Driver> {
+export function boot(context: BootContext<RaftObservation>, entry = 'raft.ts'): Driver | Promise<Driver> {
   const factory = readFactory(context.exports, entry);
   const service = new Service(context);
   const { host, servers } = context;
@@ -29,11 +34,16 @@ export function boot(context: BootContext<RaftSeen>, entry = 'raft.ts'): Driver 
     ...(omitsOnLeader ? {} : { onLeader: (term: number) => service.lead(term) }),
     ...(drift === undefined ? {} : { clockDriftBound: drift }),
   });
-  return whenMade(made, (raft) => drive(raft, service, context, entry));
+  return withFactoryResult(made, (raft) => drive(raft, service, context, entry));
 }
 
-function drive(raft: unknown, service: Service, context: BootContext<RaftSeen>, entry: string): Driver {
-  const lacking = lackingMethod(raft, entry);
+function drive(
+  raft: unknown,
+  service: Service,
+  context: BootContext<RaftObservation>,
+  entry: string,
+): Driver {
+  const lacking = describeMissingMethod(raft, entry);
   if (lacking !== undefined) throw refused(lacking);
   const driver = new Driver(raft as Raft, service, context);
   service.attach(raft as Raft, (command) => driver.propose(command));
@@ -44,7 +54,7 @@ function drive(raft: unknown, service: Service, context: BootContext<RaftSeen>, 
 export function readFactory(exports: Readonly<Record<string, unknown>>, entry = 'raft.ts'): RaftFactory {
   const { default: factory, contract } = exports;
   if (contract !== undefined && contract !== RAFT_CONTRACT) {
-    throw forAnother(entry, contract, RAFT_CONTRACT);
+    throw wrongContractError(entry, contract, RAFT_CONTRACT);
   }
   if (factory === undefined) throw refused(say('no default export', { entry }));
   if (typeof factory !== 'function') {
@@ -54,7 +64,7 @@ export function readFactory(exports: Readonly<Record<string, unknown>>, entry = 
 }
 
 /** Describes what a Raft object is missing, or returns `undefined` if it fits the contract. */
-export function lackingMethod(raft: unknown, entry = 'raft.ts'): Sentence | undefined {
+export function describeMissingMethod(raft: unknown, entry = 'raft.ts'): Sentence | undefined {
   if (typeof raft !== 'object' || raft === null)
     return say('no Raft', { entry, given: raft === null ? 'null' : typeof raft });
   for (const method of ['start', 'status', 'snapshot'] as const) {

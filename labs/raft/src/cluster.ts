@@ -3,7 +3,7 @@ import { sizeOf } from '@lockstep/api';
 import type { Sentence, Value } from '@lockstep/sentences';
 import { ServerCluster, type Milestone } from '@lockstep/test-harness/services';
 import { Interrupted, noteHeadroom } from '@lockstep/test-harness/suite';
-import type { ScriptWorld, Undone, Violation } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, PendingWork, Violation } from '@lockstep/test-harness/suite';
 import { RAFT_SCOPE } from './boot.ts';
 import { asCommand, makeCommand, operationOf, show } from './commands.ts';
 import type { Command } from './commands.ts';
@@ -12,7 +12,7 @@ import type { ServerProgress } from './lag.ts';
 import * as N from './numbers.ts';
 import { describeNextTerm, describeServers, leadToNextTerm } from './report.ts';
 import type { ServerChange, ServerReport } from './report.ts';
-import type { RaftSeen } from './seen.ts';
+import type { RaftObservation } from './seen.ts';
 import { commandRejected, notApplied, timedOut } from './timeouts.ts';
 import { findUndone } from './undone.ts';
 import { broken, say } from './words.ts';
@@ -116,7 +116,7 @@ export class Cluster extends ServerCluster<Driver> {
 
   override milestones(): Milestone[] {
     // A server forgets its commands in a crash, but they stay committed.
-    const observed = this.world.observed as readonly RaftSeen[] | undefined;
+    const observed = this.world.observed as readonly RaftObservation[] | undefined;
     const commands =
       observed?.flatMap((seen) => (seen.kind === 'applied' ? seen.command : [])) ??
       this.servers.flatMap((node) => this.world.driver(node)?.service.commands ?? []);
@@ -380,7 +380,7 @@ export class Cluster extends ServerCluster<Driver> {
 
   protected override readonly needsMajority = true;
 
-  protected override undone(): Undone | undefined {
+  protected override undone(): PendingWork | undefined {
     return findUndone(this.progress());
   }
 

@@ -6,7 +6,7 @@ import type { Command } from './commands.ts';
 import { isOneOfMany, payloadOf } from './payloads.ts';
 import { Reader } from './reader.ts';
 import { isIndex, isTerm } from './seen.ts';
-import type { Inspected, InspectedEntry, RaftSeen } from './seen.ts';
+import type { InspectedState, InspectedEntry, RaftObservation } from './seen.ts';
 import { describe } from './service.ts';
 import { say } from './words.ts';
 import type { Service, ServiceSettings } from './service.ts';
@@ -33,7 +33,7 @@ export class Driver {
   readonly service: Service;
   readonly reader: Reader;
   readonly #raft: Raft;
-  readonly #context: BootContext<RaftSeen>;
+  readonly #context: BootContext<RaftObservation>;
   /** As of the end of the node's last event. */
   #status: RaftStatus = { term: 0, isLeader: false };
   readonly #termChanges: TermChange[] = [];
@@ -43,7 +43,7 @@ export class Driver {
   #inspection = '';
   #entries: InspectedEntry[] = [];
 
-  constructor(raft: Raft, service: Service, context: BootContext<RaftSeen>) {
+  constructor(raft: Raft, service: Service, context: BootContext<RaftObservation>) {
     this.#raft = raft;
     this.service = service;
     this.reader = new Reader(raft, context);
@@ -169,7 +169,7 @@ export class Driver {
   }
 
   /** Reports changes in `inspect()` to the advisory judges, if the implementation has it. */
-  #inspect(peek: (seen: RaftSeen) => void): void {
+  #inspect(peek: (seen: RaftObservation) => void): void {
     const seen = this.#raft.inspect?.();
     if (seen === undefined) return;
     const { role, currentTerm, votedFor, commitIndex, lastIncludedIndex, lastIncludedTerm, lastIndex } = seen;
@@ -177,7 +177,7 @@ export class Driver {
     const key = [role, currentTerm, votedFor, commitIndex, lastIncludedIndex, lastIndex, last].join();
     if (key === this.#inspection) return;
     this.#inspection = key;
-    const inspected: Inspected = {
+    const inspected: InspectedState = {
       kind: 'inspected',
       role,
       currentTerm,

@@ -4,10 +4,10 @@ import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Lead, LostValue, Stall } from '@lockstep/test-harness/explain';
 import type { Occurrence } from '@lockstep/test-harness/suite';
 import type { Command } from './commands.ts';
-import type { RaftSeen } from './seen.ts';
+import type { RaftObservation } from './seen.ts';
 
 /** A failed run of a replicated log. */
-export type LogRun = FailedRun<RaftSeen>;
+export type LogRun = FailedRun<RaftObservation>;
 
 /** A wait has timed out, possibly for a server that needs the entry at `index`. */
 export interface LogStall extends Stall {
@@ -25,13 +25,13 @@ export interface LostEntry extends LostValue {
 }
 
 /** Two servers have won the same term. */
-export interface Rivals extends Lead {
+export interface TwoLeaders extends Lead {
   readonly kind: 'rivals';
   readonly winners: readonly { readonly node: NodeId; readonly atMs: number }[];
 }
 
 /** A server moved to a later term, although nothing had failed. */
-export interface Unprovoked extends Lead {
+export interface NeedlessElection extends Lead {
   readonly kind: 'unprovoked';
   readonly node: NodeId;
   readonly atMs: number;

@@ -1,7 +1,7 @@
 import type { Raft } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { isTerm } from './seen.ts';
-import type { RaftSeen } from './seen.ts';
+import type { RaftObservation } from './seen.ts';
 import { describe } from './service.ts';
 import type { ServiceSettings } from './service.ts';
 import { say } from './words.ts';
@@ -15,10 +15,10 @@ export class Reader {
   readonly hasReadIndex: boolean;
   readonly hasLeases: boolean;
   readonly #raft: Raft;
-  readonly #context: BootContext<RaftSeen>;
+  readonly #context: BootContext<RaftObservation>;
   #rounds = 0;
 
-  constructor(raft: Raft, context: BootContext<RaftSeen>) {
+  constructor(raft: Raft, context: BootContext<RaftObservation>) {
     this.#raft = raft;
     this.#context = context;
     const { isStrict = false } = context.settings as ServiceSettings;

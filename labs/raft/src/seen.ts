@@ -5,31 +5,31 @@ import type { Command } from './commands.ts';
 /**
  * What this lab's judges observe: everything that the service above Raft sees. Only `Inspected` comes from inside.
  */
-export type RaftSeen =
-  | Offered
-  | Proposed
-  | Refused
-  | Applied
-  | Restored
-  | Compacted
+export type RaftObservation =
+  | CommandOffered
+  | CommandAccepted
+  | CommandRejected
+  | CommandApplied
+  | SnapshotRestored
+  | LogCompacted
   | BecameLeader
   | StatusChanged
   | Reading
   | Read
-  | Misused
-  | Inspected;
+  | ContractViolated
+  | InspectedState;
 
 /**
  * `start` is about to be called. If the server crashes during the call, we never learn whether it accepted the
  * command.
  */
-export interface Offered {
+export interface CommandOffered {
   readonly kind: 'offered';
   readonly command: Command;
 }
 
 /** `start` accepted a command. */
-export interface Proposed {
+export interface CommandAccepted {
   readonly kind: 'proposed';
   readonly text?: string | Sentence;
   readonly command: Command;
@@ -40,13 +40,13 @@ export interface Proposed {
 }
 
 /** `start` rejected a command, because this server isn't the leader. */
-export interface Refused {
+export interface CommandRejected {
   readonly kind: 'refused';
   readonly command: Command;
 }
 
 /** Raft applied a command. */
-export interface Applied {
+export interface CommandApplied {
   readonly kind: 'applied';
   readonly text?: string | Sentence;
   readonly index: number;
@@ -55,7 +55,7 @@ export interface Applied {
 }
 
 /** Raft delivered a snapshot, either at boot or because this server had fallen behind. */
-export interface Restored {
+export interface SnapshotRestored {
   readonly kind: 'restored';
   readonly text: string | Sentence;
   readonly index: number;
@@ -65,7 +65,7 @@ export interface Restored {
 }
 
 /** The service passed a snapshot to Raft. */
-export interface Compacted {
+export interface LogCompacted {
   readonly kind: 'compacted';
   readonly text: string | Sentence;
   readonly index: number;
@@ -105,13 +105,13 @@ export interface Read {
 }
 
 /** The implementation did something that the contract forbids. `what` describes it. */
-export interface Misused {
+export interface ContractViolated {
   readonly kind: 'misused';
   readonly what: string | Sentence;
 }
 
 /** A change in `inspect()`. Only advisory judges see it. */
-export interface Inspected {
+export interface InspectedState {
   readonly kind: 'inspected';
   readonly role: 'follower' | 'candidate' | 'leader';
   readonly currentTerm: number;

@@ -18,7 +18,7 @@ import {
   STARTS_ANOTHER,
 } from './payloads.ts';
 import { isIndex, isTerm, readSnapshot } from './seen.ts';
-import type { RaftSeen, SnapshotData } from './seen.ts';
+import type { RaftObservation, SnapshotData } from './seen.ts';
 import { say } from './words.ts';
 
 /** In part D, the service takes a snapshot after this many entries. */
@@ -27,7 +27,7 @@ export const SNAPSHOT_INTERVAL = 10;
 /** A placeholder for the commands covered by a snapshot whose data is falsy. */
 export const UNKNOWN = makeCommand('unknown', '');
 /** The handout's limit on the length of a log. */
-const MOST_COMMANDS = 20_000;
+const MAX_COMMANDS = 20_000;
 
 const RESTORED = new WeakSet<Service>();
 
@@ -133,7 +133,7 @@ export class Service {
   readonly boot: { readonly number: number; readonly atMs: number };
   /** Present when the run is recorded. */
   readonly states: RaftStates | undefined;
-  readonly #context: BootContext<RaftSeen>;
+  readonly #context: BootContext<RaftObservation>;
   readonly #settings: ServiceSettings;
   #raft: Raft | undefined;
   #propose: ((command: Command) => unknown) | undefined;
@@ -148,7 +148,7 @@ export class Service {
   /** See {@link stall}. */
   #stall: { end?: () => void } | undefined;
 
-  constructor(context: BootContext<RaftSeen>) {
+  constructor(context: BootContext<RaftObservation>) {
     this.#context = context;
     this.#settings = context.settings;
     if (this.#settings.atBoot?.stalled.includes(context.host.id) === true) this.stall();
@@ -298,7 +298,7 @@ export class Service {
     this.#context.observe({ kind: 'restored', text: say('restores', { index, term }), index, term });
     this.states?.restored(index);
     // A wrong index has already ended the run, and may be huge.
-    for (let i = this.lastApplied; i < Math.min(index, MOST_COMMANDS); i++) this.commands.push(UNKNOWN);
+    for (let i = this.lastApplied; i < Math.min(index, MAX_COMMANDS); i++) this.commands.push(UNKNOWN);
   }
 
   #restore({ index, term, data }: ApplyMessage & { kind: 'snapshot' }): void {

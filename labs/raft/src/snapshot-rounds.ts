@@ -19,7 +19,7 @@ const ENTRIES_2021 = 11;
 const LAST_ROUND_ENTRIES = 40;
 const LAST_ROUND_PADDING = 40;
 /** The disk must hold at least this fraction of the latest snapshot's size, even with good compression. */
-export const LEAST_KEPT = 0.05;
+export const MIN_STORED_FRACTION = 0.05;
 
 /** What happens to one server in each round. */
 export type Fault = 'none' | 'disconnect' | 'crash';
@@ -79,7 +79,7 @@ export async function snapshotRounds(
     });
     // Check that the snapshot is on disk. Otherwise code could keep its log short by simply deleting it.
     const kept = Math.min(...cluster.servers.map((node) => cluster.shareOfSnapshotKept(node)));
-    if (kept < LEAST_KEPT) {
+    if (kept < MIN_STORED_FRACTION) {
       cluster.world.fail(broken('snapshot kept/gone', {}));
     }
     if (fault === 'none') continue;

@@ -6,4 +6,4 @@ export { restartAfterCommand } from '../suite/shared/missed-election.ts';
 export { demandSnapshot, hasRestoredSnapshot } from '../suite/shared/snapshots.ts';
 export * from '../suite/shared/staging.ts';
 export { drawQuietRounds, REPLICATION } from '../suite/worlds/quiet-plan.ts';
-export { committedAt, goOnWithout, leaderWithOneFollower } from '../suite/shared/steps.ts';
+export { committedAt, commitWithout, leaderWithOneFollower } from '../suite/shared/steps.ts';

@@ -1,5 +1,5 @@
 /* What a replicated log owes at the end of a quiet period. */
-import type { Undone } from '@lockstep/test-harness/suite';
+import type { PendingWork } from '@lockstep/test-harness/suite';
 import { show } from './commands.ts';
 import { leadTo } from './lag.ts';
 import type { ServerProgress } from './lag.ts';
@@ -11,7 +11,7 @@ import { say } from './words.ts';
  *
  * A former leader may have applied more. Raft can't commit those entries again until a command arrives (§5.4.2).
  */
-export function findUndone(servers: readonly ServerProgress[]): Undone | undefined {
+export function findUndone(servers: readonly ServerProgress[]): PendingWork | undefined {
   const [leader] = servers.filter((one) => one.status.isLeader).sort((a, b) => b.status.term - a.status.term);
   if (leader === undefined) {
     const nodes = servers.map(({ node }) => node);
@@ -21,7 +21,7 @@ export function findUndone(servers: readonly ServerProgress[]): Undone | undefin
   return strayTerm(leader, followers) ?? uncommitted(leader, followers) ?? laggard(leader, followers);
 }
 
-function strayTerm(leader: ServerProgress, followers: readonly ServerProgress[]): Undone | undefined {
+function strayTerm(leader: ServerProgress, followers: readonly ServerProgress[]): PendingWork | undefined {
   const { term } = leader.status;
   const stray = followers.find(({ status }) => status.term !== term);
   if (stray === undefined) return undefined;
@@ -29,7 +29,7 @@ function strayTerm(leader: ServerProgress, followers: readonly ServerProgress[])
   return { what: say('undone/term', values), actors: [leader.node, stray.node] };
 }
 
-function uncommitted(leader: ServerProgress, followers: readonly ServerProgress[]): Undone | undefined {
+function uncommitted(leader: ServerProgress, followers: readonly ServerProgress[]): PendingWork | undefined {
   const { node, status, accepted, commands } = leader;
   if (accepted?.term !== status.term || accepted.index <= commands.length) return undefined;
   const { index, command } = accepted;
@@ -44,7 +44,7 @@ function uncommitted(leader: ServerProgress, followers: readonly ServerProgress[
   };
 }
 
-function laggard(leader: ServerProgress, followers: readonly ServerProgress[]): Undone | undefined {
+function laggard(leader: ServerProgress, followers: readonly ServerProgress[]): PendingWork | undefined {
   const last = leader.commands.length;
   const behind = followers.find(({ commands }) => commands.length < last);
   if (behind === undefined) return undefined;

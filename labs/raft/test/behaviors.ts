@@ -9,10 +9,10 @@ import {
   restoredSnapshots,
   snapshotWrites,
 } from '../../../test-harness/test/host-behaviors.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import type { ServiceSettings } from '../src/service.ts';
 
-type Run = CountedRun<RaftSeen>;
+type Run = CountedRun<RaftObservation>;
 
 const serviceOf = ({ settings }: Run): ServiceSettings => settings;
 const leaders = (run: Run) => leaderships(run, observed(run, 'status'));
@@ -28,7 +28,7 @@ const installs = (run: Run) =>
     return atMs - (boot?.atMs ?? 0) > 1000;
   });
 
-const behaviors: Behaviors<RaftSeen> = {
+const behaviors: Behaviors<RaftObservation> = {
   ...HOST_BEHAVIORS,
   'A cluster has one server.': ({ servers }) => servers.length === 1,
   'A cluster has an even number of servers.': ({ servers }) => servers.length % 2 === 0,

@@ -1,10 +1,18 @@
-import type { Fact, Lead, Received, Replied, Returned, Sent, Stamp } from '@lockstep/test-harness/explain';
+import type {
+  Fact,
+  Lead,
+  ReceivedFact,
+  RepliedFact,
+  ReturnedFact,
+  SentFact,
+  Stamp,
+} from '@lockstep/test-harness/explain';
 import { describe, expect, it } from 'vitest';
 import { logExplainers } from '../explain/index.ts';
-import type { Inspected, RaftSeen } from '../src/seen.ts';
+import type { InspectedState, RaftObservation } from '../src/seen.ts';
 import { textOfFinding } from './findings.ts';
 
-type Facts = Fact<RaftSeen>[];
+type Facts = Fact<RaftObservation>[];
 
 const SERVERS = ['n1', 'n2', 'n3'];
 const STALL = { kind: 'stall', sinceMs: 1_000 };
@@ -18,7 +26,7 @@ function status(node: string, atMs: number, term: number, isLeader = false, appl
   return [{ kind: 'seen', ...at(node, atMs), seen: { kind: 'status', term, isLeader, applied } }];
 }
 
-function state(node: string, atMs: number, fields: Partial<Inspected>): Facts {
+function state(node: string, atMs: number, fields: Partial<InspectedState>): Facts {
   const log = { commitIndex: 0, lastIncludedIndex: 0, lastIncludedTerm: 0, lastIndex: 0, entries: [] };
   return [
     {
@@ -36,7 +44,7 @@ function write(node: string, atMs: number, log: unknown): Facts {
 }
 
 function ask(from: string, to: string, atMs: number, value: unknown, answer: unknown): Facts {
-  const call: Sent = {
+  const call: SentFact = {
     kind: 'sent',
     ...at(from, atMs),
     to,
@@ -46,8 +54,8 @@ function ask(from: string, to: string, atMs: number, value: unknown, answer: unk
     bytes: 1,
     deadlineMs: Infinity,
   };
-  const received: Received = { kind: 'received', ...at(to, atMs + 1), call };
-  const reply: Replied = {
+  const received: ReceivedFact = { kind: 'received', ...at(to, atMs + 1), call };
+  const reply: RepliedFact = {
     ...received,
     kind: 'replied',
     received,
@@ -55,7 +63,7 @@ function ask(from: string, to: string, atMs: number, value: unknown, answer: unk
     bytes: 1,
     error: undefined,
   };
-  const returned: Returned = { kind: 'returned', ...at(from, atMs + 2), call, reply, isInTime: true };
+  const returned: ReturnedFact = { kind: 'returned', ...at(from, atMs + 2), call, reply, isInTime: true };
   return [Object.assign(call, { received, reply, returned }), received, reply, returned];
 }
 
@@ -230,7 +238,7 @@ it.each([
 ])(
   'a request %d events off a failed call to another peer is said to have waited for it: %s',
   (event, hasWaited) => {
-    const [call] = ask('n2', 'n1', 2_000, {}, {}) as [Sent];
+    const [call] = ask('n2', 'n1', 2_000, {}, {}) as [SentFact];
     const failed: Facts = [call, { kind: 'failed', ...at('n2', 3_000), event, call }];
     expect(
       explain(STALL, failed, ask('n2', 'n3', 3_000, {}, {})).includes('only once its call to n1 had failed'),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { logCompleteness, logMatching, ownState } from '../judges/inside.ts';
-import type { Inspected } from '../src/seen.ts';
+import type { InspectedState } from '../src/seen.ts';
 import { verdictOf } from './sequence.ts';
 import type { Row } from './sequence.ts';
 
@@ -10,7 +10,7 @@ let sequence = 0;
 function inspected(
   node: string,
   words: string,
-  state: Partial<Inspected> & { readonly boot?: number } = {},
+  state: Partial<InspectedState> & { readonly boot?: number } = {},
 ): Row {
   const { boot = 1, ...rest } = state;
   const base = rest.lastIncludedIndex ?? 0;
@@ -21,7 +21,7 @@ function inspected(
       const [term = '', command = ''] = word.split(':');
       return { index: base + i + 1, term: Number(term), command };
     });
-  const seen: Inspected = {
+  const seen: InspectedState = {
     kind: 'inspected',
     role: 'follower',
     currentTerm: 9,

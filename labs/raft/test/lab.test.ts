@@ -2,13 +2,13 @@ import type { ApplyMessage, Raft, RaftStatus } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { describe, expect, it } from 'vitest';
 import lab from '../lab.ts';
-import { lackingMethod, readFactory } from '../src/boot.ts';
+import { describeMissingMethod, readFactory } from '../src/boot.ts';
 import { asCommand, makeCommand, show } from '../src/commands.ts';
 import { Driver } from '../src/driver.ts';
 import { Figure8Watch } from '../src/figure-8-watch.ts';
 import { describeNextTerm, describeServers, leadToNextTerm } from '../src/report.ts';
 import { readSnapshot } from '../src/seen.ts';
-import type { RaftSeen } from '../src/seen.ts';
+import type { RaftObservation } from '../src/seen.ts';
 import { Service } from '../src/service.ts';
 import type { ServiceSettings } from '../src/service.ts';
 
@@ -78,10 +78,10 @@ describe('the default export of raft.ts', () => {
 
   it('must give an object with the methods of the contract', () => {
     const raft = { start: factory, status: factory, snapshot: factory };
-    expect(lackingMethod(raft)).toBeUndefined();
-    expect(String(lackingMethod({ ...raft, snapshot: undefined }))).toContain('no method snapshot()');
-    expect(String(lackingMethod(null))).toContain('returned null');
-    expect(String(lackingMethod(undefined))).toContain('returned undefined');
+    expect(describeMissingMethod(raft)).toBeUndefined();
+    expect(String(describeMissingMethod({ ...raft, snapshot: undefined }))).toContain('no method snapshot()');
+    expect(String(describeMissingMethod(null))).toContain('returned null');
+    expect(String(describeMissingMethod(undefined))).toContain('returned undefined');
   });
 });
 
@@ -100,13 +100,13 @@ describe('commands', () => {
 
 /** A boot context that records what is observed. */
 function context(settings: ServiceSettings = {}, sleep: (ms: number) => Promise<void> = async () => {}) {
-  const seen: RaftSeen[] = [];
+  const seen: RaftObservation[] = [];
   const fake = {
     settings,
     host: { id: 'n1', clock: { sleep, now: () => 17 } },
-    observe: (what: RaftSeen) => void seen.push(what),
+    observe: (what: RaftObservation) => void seen.push(what),
     copy: <T>(value: T) => structuredClone(value),
-  } as unknown as BootContext<RaftSeen>;
+  } as unknown as BootContext<RaftObservation>;
   return { seen, fake, kinds: () => seen.map(({ kind }) => kind) };
 }
 

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { buildReference, discoverLabs, runJob } from '@lockstep/test-harness/runner';
-import type { AskedRun } from '@lockstep/test-harness/runner';
+import type { RequestedRun } from '@lockstep/test-harness/runner';
 import { assert, expect, test } from 'vitest';
 
 const TESTS = ['raft/E/round-worlds', 'raft/E/snapshot-round-worlds'];
 
-async function lastRow(runs: AskedRun[], bug?: string) {
+async function lastRow(runs: RequestedRun[], bug?: string) {
   const lab = (await discoverLabs('raft')).find(({ id }) => id === 'raft');
   assert(lab);
   const built = await buildReference(lab, bug && join(lab.folder, 'bugs', `${bug}.json`));

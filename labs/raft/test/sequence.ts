@@ -1,9 +1,9 @@
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
-import type { RaftSeen, SnapshotData } from '../src/seen.ts';
+import type { RaftObservation, SnapshotData } from '../src/seen.ts';
 
 /** One observation with its moment, as a row of a test: what happened, where, and when. */
 export interface Row {
-  readonly seen: RaftSeen;
+  readonly seen: RaftObservation;
   readonly moment: Moment;
 }
 
@@ -14,7 +14,7 @@ interface Where {
 
 let sequence = 0;
 
-function row(node: string, seen: RaftSeen, { boot = 1, atMs = 0 }: Where): Row {
+function row(node: string, seen: RaftObservation, { boot = 1, atMs = 0 }: Where): Row {
   sequence++;
   return { seen, moment: { node, boot, atMs: atMs === 0 ? sequence : atMs, sequence } };
 }
@@ -74,7 +74,7 @@ export function status(
 }
 
 /** The first violation that a judge finds in a sequence, or `undefined`. */
-export function verdictOf(judge: Judge<RaftSeen>, rows: readonly Row[]): Violation | undefined {
+export function verdictOf(judge: Judge<RaftObservation>, rows: readonly Row[]): Violation | undefined {
   for (const { seen, moment } of rows) {
     const violation = judge.observe(seen, moment);
     if (violation !== undefined) return violation;

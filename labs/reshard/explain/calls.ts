@@ -1,10 +1,10 @@
 /* Reads and lists the RPCs of a sharded store. Their types are the solution's own, so we go by the fields' names. */
 import { describeCall, fieldsOf, findPart, quote } from '@lockstep/test-harness/explain';
-import type { Finding, Sent } from '@lockstep/test-harness/explain';
+import type { Finding, SentFact } from '@lockstep/test-harness/explain';
 import { CONFIGURATIONS, groupOf } from '../src/names.ts';
 
 /** How many calls of one story a report lists. */
-export const MOST_CALLS = 4;
+export const MAX_LISTED_CALLS = 4;
 
 /** Two values count as equal if they begin with this many equal characters. */
 const COMPARED_LENGTH = 1000;
@@ -19,7 +19,7 @@ export function isInShardGroup(node: string): boolean {
 }
 
 /** True if a call arrived, and wasn't turned away by a follower. Most calls only search for the leader. */
-export function reachedLeader({ received, reply }: Sent): boolean {
+export function reachedLeader({ received, reply }: SentFact): boolean {
   if (received === undefined) return false;
   for (const [name, value] of fieldsOf(reply?.value)) {
     // A follower replies with `Err: "ErrWrongLeader"`, or with `WrongLeader: true`.
@@ -30,7 +30,7 @@ export function reachedLeader({ received, reply }: Sent): boolean {
 }
 
 /** Reports whether a call's reply contains a string that matches. */
-export function replySays({ reply }: Sent, pattern: RegExp): boolean {
+export function replyMatches({ reply }: SentFact, pattern: RegExp): boolean {
   return findPart(reply?.value, (part) => typeof part === 'string' && pattern.test(part)) !== undefined;
 }
 
@@ -41,7 +41,7 @@ export function mentionsShard(args: unknown, shard: number): boolean {
 }
 
 /** Returns the number of the configuration that a call is for, or 0. */
-export function configNumberOf({ value }: Sent): number {
+export function configNumberOf({ value }: SentFact): number {
   const [, number] = fieldsOf(value).find(([name]) => CONFIG_NUMBER.test(name)) ?? [];
   return Number(number ?? 0);
 }
@@ -52,18 +52,18 @@ export function contentsOf(value: unknown): string {
 }
 
 /** Keeps the last call of each kind, in order. */
-export function lastOfEach(calls: readonly Sent[], kindOf: (call: Sent) => string): Sent[] {
+export function lastOfEach(calls: readonly SentFact[], kindOf: (call: SentFact) => string): SentFact[] {
   const lastByKind = new Map(calls.map((call) => [kindOf(call), call]));
   return [...lastByKind.values()].sort((a, b) => a.atMs - b.atMs);
 }
 
 /** Shows each call with its reply. */
-export function listCalls(calls: readonly Sent[]): Finding {
+export function listCalls(calls: readonly SentFact[]): Finding {
   return { evidence: calls.map((at) => ({ at, sentence: describeCall(withPlainWrite(at)) })) };
 }
 
 /** A store's client may wrap a write in its session's fields, which would hide the key and the value. */
-function withPlainWrite(call: Sent): Sent {
+function withPlainWrite(call: SentFact): SentFact {
   if (groupOf(call.to) !== CONFIGURATIONS) return call;
   const write = findPart(call.value, (part) => Object.hasOwn(Object(part), 'key'));
   return write === undefined ? call : { ...call, value: write.value };

@@ -1,14 +1,14 @@
 import { shardOf } from '@lockstep/api';
-import type { Finding, Sent, StoreRun } from '@lockstep/test-harness/explain';
+import type { Finding, SentFact, StoreRun } from '@lockstep/test-harness/explain';
 import type { Config } from '../src/config.ts';
 import { CONFIGURATIONS, groupOf } from '../src/names.ts';
-import { configNumberOf, contentsOf, listCalls, MOST_CALLS } from './calls.ts';
+import { configNumberOf, contentsOf, listCalls, MAX_LISTED_CALLS } from './calls.ts';
 
 /** A shard's story, up to the end of a failed operation. */
-export interface Story {
+export interface ShardHistory {
   /** The calls that no clerk made, and those of them that moved the shard. */
-  readonly calls: readonly Sent[];
-  readonly moves: readonly Sent[];
+  readonly calls: readonly SentFact[];
+  readonly moves: readonly SentFact[];
   /** The configuration in which the shard's last owner got it. */
   readonly ownedSince: number;
   /** When the operation returned, or `Infinity`. */
@@ -23,7 +23,7 @@ export interface Design {
   /** Lists the calls that changed the configuration last. */
   explainConfiguration(store: StoreRun): Finding;
   /** Shows why a shard's last move may be unfinished. */
-  explainUnfinished(store: StoreRun, story: Story): Finding[];
+  explainUnfinished(store: StoreRun, story: ShardHistory): Finding[];
 }
 
 /** Returns this lab's design, in which controllers keep the configurations in a store. */
@@ -34,7 +34,7 @@ export function movedByController(configs: readonly Config[]): Design {
     explainConfiguration: (store) => lastWrites(store, Infinity),
     explainUnfinished(store, { moves, ownedSince, untilMs }) {
       // A move whose configuration never became the current one was interrupted, or had lost a race.
-      const newestMove = Math.max(0, ...moves.slice(-MOST_CALLS).map(configNumberOf));
+      const newestMove = Math.max(0, ...moves.slice(-MAX_LISTED_CALLS).map(configNumberOf));
       return newestMove > ownedSince ? [lastWrites(store, untilMs)] : [];
     },
   };
@@ -46,5 +46,5 @@ function lastWrites({ calls }: StoreRun, untilMs: number): Finding {
   const toStore = answered.filter(({ to }) => groupOf(to) === CONFIGURATIONS);
   // The store may be a student's, with one method for all operations.
   const writes = toStore.filter(({ method, value }) => /put/i.test(method + contentsOf(value)));
-  return listCalls(writes.slice(-MOST_CALLS));
+  return listCalls(writes.slice(-MAX_LISTED_CALLS));
 }

@@ -5,11 +5,11 @@
 import { explainAnomaly, findAnomaly, leadOf, namedOperations } from '@lockstep/test-harness/explain';
 import { observationsOf, outcomesOf, StoreRun } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding, Operation } from '@lockstep/test-harness/explain';
-import type { Awaited } from '../src/cluster.ts';
+import type { AwaitedCall } from '../src/cluster.ts';
 import { groupOf, serversOf } from '../src/names.ts';
-import type { ReshardSeen } from '../src/seen.ts';
+import type { ReshardObservation } from '../src/seen.ts';
 import { isAbout } from '../src/words.ts';
-import { replySays } from './calls.ts';
+import { replyMatches } from './calls.ts';
 import { explainCrash } from './crash.ts';
 import { movedByController, type Design } from './design.ts';
 import { explainShard } from './shard.ts';
@@ -18,7 +18,7 @@ import { explainShard } from './shard.ts';
 const RECENT_MS = 5000;
 
 /** Explains a failure in TypeScript, where the record has the results of all queries. */
-export function* explainReshard(failed: FailedRun<ReshardSeen>): Iterable<Finding> {
+export function* explainReshard(failed: FailedRun<ReshardObservation>): Iterable<Finding> {
   const configs = observationsOf(failed, 'told').flatMap(({ seen }) => seen.config ?? []);
   const nodes = new Set(failed.facts.map(({ node }) => node));
   yield* explainShards(failed, [...nodes], movedByController(configs));
@@ -54,7 +54,7 @@ export function* explainShards(
 
 /** Returns the operation that the test was waiting for, or else the last one that the violation names. */
 function failedOperation(store: StoreRun): Operation | undefined {
-  const awaited = leadOf<Awaited>(store.run, 'awaited');
+  const awaited = leadOf<AwaitedCall>(store.run, 'awaited');
   if (awaited === undefined) return namedOperations(store).at(-1);
   return store.operations.find(({ called }) => called.node === awaited.node && called.atMs >= awaited.atMs);
 }
@@ -68,6 +68,6 @@ function* explainWait(store: StoreRun, node: string, operation: Operation | unde
   const recent = calls.filter((call) => call.atMs > sinceMs || call === calls.at(-1));
   yield { evidence: outcomesOf(store.run, store.toLeaders(recent)) };
   // If the clerk keeps being turned away, the servers' waits may say why.
-  const isTurnedAway = recent.some((call) => replySays(call, /wrong.?group/i));
+  const isTurnedAway = recent.some((call) => replyMatches(call, /wrong.?group/i));
   if (isTurnedAway) yield { stall: { kind: 'stall', sinceMs } };
 }

@@ -3,15 +3,15 @@
  * the shard long after its successor has finished that move. If the group accepts it, newer values are lost.
  */
 import { factsOf, hasString, keysOf, noteAt, quote } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Operation, Sent, StoreRun } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, Operation, SentFact, StoreRun } from '@lockstep/test-harness/explain';
 import { groupOf } from '../src/names.ts';
 import { configNumberOf, contentsOf, isInShardGroup, lastOfEach, listCalls } from './calls.ts';
-import { mentionsShard, MOST_CALLS, reachedLeader, replySays } from './calls.ts';
+import { mentionsShard, MAX_LISTED_CALLS, reachedLeader, replyMatches } from './calls.ts';
 import type { Design } from './design.ts';
 import { say } from './words.ts';
 
 /** How many of a shard's owners a report names. */
-const MOST_GROUPS = 3;
+const MAX_GROUPS = 3;
 
 const CLERK = /^c\d/;
 
@@ -34,11 +34,11 @@ export function* explainShard(
 
   const moves = callsToGroups.filter((call) => reachedLeader(call) && isAboutShard(call, shard, key));
   yield* explainLateCall(moves);
-  yield listCalls(withoutRetries(moves).slice(-MOST_CALLS));
+  yield listCalls(withoutRetries(moves).slice(-MAX_LISTED_CALLS));
 
   const owners = ownersOf(design, shard);
   const owner = owners.at(-1);
-  const latestOwners = owners.slice(-MOST_GROUPS).map((values) => say('owner', values));
+  const latestOwners = owners.slice(-MAX_GROUPS).map((values) => say('owner', values));
   const history = say('owners', { key: quote(key), shard, owners: latestOwners });
   const movedMs = moves.at(-1)?.atMs ?? 0;
   yield { evidence: [history, ...describeRestarts(store, owner?.gid, movedMs, untilMs)] };
@@ -53,12 +53,12 @@ function wentToSeveralGroups(store: StoreRun, key: string): boolean {
   return gids.size > 1;
 }
 
-function isAboutShard({ value, reply }: Sent, shard: number, key: string): boolean {
+function isAboutShard({ value, reply }: SentFact, shard: number, key: string): boolean {
   return mentionsShard(value, shard) || hasString([value, reply?.value], key);
 }
 
 /** Keeps the last of equal calls between two groups. Any server of a group may send or receive a retry. */
-function withoutRetries(calls: readonly Sent[]): Sent[] {
+function withoutRetries(calls: readonly SentFact[]): SentFact[] {
   return lastOfEach(calls, ({ node, to, method, value, reply }) => {
     const sender = groupOf(node) ?? node;
     return [sender, groupOf(to), method, contentsOf([value, reply?.value])].join();
@@ -90,9 +90,9 @@ function describeRestarts(
 }
 
 /** Finds the last step of a move that a group accepted from one controller, although another was already past it. */
-function explainLateCall(moves: readonly Sent[]): Finding[] {
+function explainLateCall(moves: readonly SentFact[]): Finding[] {
   const fromControllers = moves.filter(({ node }) => groupOf(node) === undefined);
-  const accepted = fromControllers.filter((call) => replySays(call, /^(?:ok|done)$/i));
+  const accepted = fromControllers.filter((call) => replyMatches(call, /^(?:ok|done)$/i));
   for (const [i, call] of [...accepted.entries()].reverse()) {
     const newer = accepted.slice(0, i).findLast((earlier) => supersedes(earlier, call));
     if (newer === undefined || call.received === undefined) continue;
@@ -103,7 +103,7 @@ function explainLateCall(moves: readonly Sent[]): Finding[] {
 }
 
 /** Reports whether another controller's earlier call to the same group had made this call obsolete. */
-function supersedes(earlier: Sent, call: Sent): boolean {
+function supersedes(earlier: SentFact, call: SentFact): boolean {
   if (earlier.node === call.node || groupOf(earlier.to) !== groupOf(call.to)) return false;
   if (configNumberOf(earlier) > configNumberOf(call)) return true;
   // Within one configuration, only a second install does harm: it overwrites what clerks have written since.

@@ -1,10 +1,10 @@
-import type { UnbegunFinder } from '@lockstep/test-harness/explain';
+import type { UnstartedWorkFinder } from '@lockstep/test-harness/explain';
 import { rolesOf } from '../src/roles.ts';
-import type { ReshardSeen } from '../src/seen.ts';
+import type { ReshardObservation } from '../src/seen.ts';
 import { say } from './words.ts';
 
 /** Recognizes code that doesn't move shards yet: the configuration has changed, but no group has received it. */
-export const unbegun: UnbegunFinder<unknown, ReshardSeen> = ({ nodes }) => {
+export const unbegun: UnstartedWorkFinder<unknown, ReshardObservation> = ({ nodes }) => {
   let hasChanged = false;
   return {
     observe(seen) {

@@ -3,7 +3,7 @@ import { Shards } from '@lockstep/lab-shardkv/picture/shards';
 import { say as sayShared } from '@lockstep/lab-shardkv/picture/words';
 import type { Fact, Painter, Piece, Scene } from '@lockstep/test-harness/explain';
 import { rolesOf } from '../src/roles.ts';
-import type { ReshardSeen } from '../src/seen.ts';
+import type { ReshardObservation } from '../src/seen.ts';
 import { adopt, beginChange } from './changes.ts';
 import { say } from './words.ts';
 
@@ -11,13 +11,13 @@ import { say } from './words.ts';
 const KEY = 's';
 
 /** The sharded store's picture, with the store for configurations below the controllers. */
-export function picture(scene: Scene): Painter<ReshardSeen> {
+export function picture(scene: Scene): Painter<ReshardObservation> {
   const shards = new Shards(scene, { ...rolesOf(scene.nodes), otherControllers: [], administrators: [] });
   const painter = painterOf(scene, shards, offersOf(scene, shards));
   const [id = ''] = scene.servers;
   const store: Piece = { kind: 'machine', id, x: painter.width / 2, y: 124, radius: 18, tone: 'plain' };
 
-  function see(fact: Fact<ReshardSeen>): boolean {
+  function see(fact: Fact<ReshardObservation>): boolean {
     // The other lab's painter would look for configurations in the groups' logs.
     if (fact.kind === 'applied') return false;
     if (fact.kind !== 'seen') return painter.see(fact);

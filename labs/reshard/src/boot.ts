@@ -3,16 +3,16 @@ import type { Host, ReshardImplementation } from '@lockstep/api';
 import {
   anotherContract,
   inspector,
-  noFunction,
+  missingFunctionError,
   RAFT_SCOPE,
-  RaftBelow,
+  ObservedRaft,
 } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { Client } from './client.ts';
 import type { Driver, ServerDriver } from './driver.ts';
 import { CONFIGURATIONS, groupOf, serversOf, upTo } from './names.ts';
 import { STORE_SCOPE } from './scopes.ts';
-import type { ReshardSeen } from './seen.ts';
+import type { ReshardObservation } from './seen.ts';
 import { MAX_LOG_BYTES, type Settings } from './settings.ts';
 import { startStore } from './store.ts';
 
@@ -22,13 +22,13 @@ const DESTROYED = 'destroyed';
 /** One boot of a group's server in TypeScript. */
 export class Server implements ServerDriver {
   readonly isReady = true;
-  readonly below: RaftBelow;
+  readonly below: ObservedRaft;
   /** True once the next boot is sure to erase the disk. */
   isMarked = false;
   readonly #host: Host;
   readonly #inspect: () => void;
 
-  constructor(host: Host, below: RaftBelow, inspect: () => void) {
+  constructor(host: Host, below: ObservedRaft, inspect: () => void) {
     this.#host = host;
     this.below = below;
     this.#inspect = inspect;
@@ -52,20 +52,20 @@ export class Server implements ServerDriver {
 }
 
 /** Starts the implementation on one machine. A server counts as booting until its promise resolves. */
-export function boot(context: BootContext<ReshardSeen>): Driver | Promise<Driver> {
+export function boot(context: BootContext<ReshardObservation>): Driver | Promise<Driver> {
   const implementation = readImplementation(context.exports);
   const group = groupOf(context.host.id);
   if (group === undefined) return new Client(context, implementation);
   return group === CONFIGURATIONS ? bootStore(context) : bootServer(context, implementation, group);
 }
 
-async function bootStore(context: BootContext<ReshardSeen>): Promise<ServerDriver> {
+async function bootStore(context: BootContext<ReshardObservation>): Promise<ServerDriver> {
   await startStore(context);
   return { isReady: true, status: { term: 0, isLeader: false } };
 }
 
 async function bootServer(
-  context: BootContext<ReshardSeen>,
+  context: BootContext<ReshardObservation>,
   { server }: ReshardImplementation,
   group: number,
 ): Promise<Server> {
@@ -73,7 +73,7 @@ async function bootServer(
   const { hasSnapshots = false }: Settings = context.settings;
   await eraseIfDestroyed(host);
   const peers = serversOf(group).filter((id) => id !== host.id);
-  const below = new RaftBelow(context, peers);
+  const below = new ObservedRaft(context, peers);
   const place = { group, peers: [...peers], firstShards: group === 1 ? upTo(SHARDS) : [] };
   const options = hasSnapshots ? { maxLogBytes: MAX_LOG_BYTES } : {};
   const made = await server(host.scope(STORE_SCOPE), place, { raft: below.start }, options);
@@ -96,6 +96,6 @@ function readImplementation(exports: Readonly<Record<string, unknown>>): Reshard
   if (contract !== RESHARD_CONTRACT) throw anotherContract('reshard.ts', RESHARD_CONTRACT);
   const made = (given ?? {}) as Partial<ReshardImplementation>;
   for (const name of ['server', 'clerk', 'controller'] as const)
-    if (typeof made[name] !== 'function') throw noFunction('reshard.ts', name);
+    if (typeof made[name] !== 'function') throw missingFunctionError('reshard.ts', name);
   return made as ReshardImplementation;
 }

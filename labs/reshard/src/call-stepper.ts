@@ -2,7 +2,7 @@ import { encode, type NodeId } from '@lockstep/api';
 import { CONFIGURATIONS, groupOf } from './names.ts';
 
 /** A call that a client is about to make, to a group or to the store for configurations. */
-export interface Outgoing {
+export interface OutgoingCall {
   readonly to: NodeId;
   readonly method: string;
   readonly args: unknown;
@@ -15,7 +15,7 @@ export interface Outgoing {
  * isn't another call.
  */
 export class CallStepper {
-  readonly held: (Outgoing & { readonly send: () => void })[] = [];
+  readonly held: (OutgoingCall & { readonly send: () => void })[] = [];
   readonly #made = new Set<string>();
   #allowed = Infinity;
 
@@ -26,7 +26,7 @@ export class CallStepper {
   }
 
   /** Makes a call now, or once it's allowed. */
-  pass(call: Outgoing, send: () => void): void {
+  pass(call: OutgoingCall, send: () => void): void {
     if (this.#allowed === Infinity) return send();
     const name = encode([groupOf(call.to), call.method, call.args]).join();
     const isRetry = groupOf(call.to) !== CONFIGURATIONS && this.#made.has(name);

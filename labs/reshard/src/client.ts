@@ -10,7 +10,7 @@ import { describeRequest, type Caller, type ClientDriver, type Outcome, type Req
 import { intercepted } from './intercept.ts';
 import { NOTATION, quoted } from './notation.ts';
 import { STORE_SCOPE } from './scopes.ts';
-import type { ReshardSeen } from './seen.ts';
+import type { ReshardObservation } from './seen.ts';
 import { storeClient } from './store.ts';
 import { broken, say } from './words.ts';
 
@@ -18,14 +18,14 @@ import { broken, say } from './words.ts';
 export class Client implements ClientDriver {
   readonly stepper = new CallStepper();
   groupCalls = 0;
-  readonly #context: BootContext<ReshardSeen>;
+  readonly #context: BootContext<ReshardObservation>;
   readonly #implementation: ReshardImplementation;
   readonly #host: Host;
   readonly #recorder: Recorder<StoreInput, Outcome>;
   readonly #clerks = new Map<number, VersionedClerk>();
   readonly #controllers = new Map<number, ReshardController>();
 
-  constructor(context: BootContext<ReshardSeen>, implementation: ReshardImplementation) {
+  constructor(context: BootContext<ReshardObservation>, implementation: ReshardImplementation) {
     this.#context = context;
     this.#implementation = implementation;
     this.#host = intercepted(context.host.scope(STORE_SCOPE), (call, send) => {

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Lead } from '@lockstep/test-harness/explain';
 import { BaseCluster } from '@lockstep/test-harness/services';
-import type { ScriptWorld, Undone, Violation } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, PendingWork, Violation } from '@lockstep/test-harness/suite';
 import type { Config } from './config.ts';
 import type { Caller, ClientDriver, Driver, Notation, ServerDriver, Snapshot } from './driver.ts';
 import { groupOf, keysOf, serversOf } from './names.ts';
@@ -9,7 +9,7 @@ import { broken, say } from './words.ts';
 import type { Workload } from './workload.ts';
 
 /** What the test has learned in one run. */
-export interface Knowledge {
+export interface KnownState {
   /** What queries have returned, by number. */
   readonly configs: Map<number, Config>;
   /** The highest version of each key that a clerk has seen. */
@@ -20,7 +20,7 @@ export interface Knowledge {
 }
 
 /** A write that ended with an unknown outcome, although its key is still at the version `found`. */
-export type GivenUp = { readonly node: NodeId; readonly operation: string; readonly found: number };
+export type AbandonedWrite = { readonly node: NodeId; readonly operation: string; readonly found: number };
 
 /** A call of the solution that the test has begun. */
 export interface Pending<Result = unknown> {
@@ -31,12 +31,12 @@ export interface Pending<Result = unknown> {
 }
 
 /** The lead of a violation that is about one call. */
-export interface Awaited extends Lead, Pick<Pending, 'node' | 'atMs'> {
+export interface AwaitedCall extends Lead, Pick<Pending, 'node' | 'atMs'> {
   readonly kind: 'awaited';
 }
 
 /** Returns the facts of a violation that point at a call. */
-export function about({ node, atMs }: Pending): { readonly lead: Awaited } {
+export function about({ node, atMs }: Pending): { readonly lead: AwaitedCall } {
   return { lead: { kind: 'awaited', node, atMs } };
 }
 
@@ -45,12 +45,12 @@ export const STALL_MS = 30_000;
 
 /** The machines of a run, as a test controls them. Each language has a subclass. */
 export abstract class Cluster extends BaseCluster<Driver> {
-  readonly run: Knowledge;
+  readonly run: KnownState;
   abstract readonly notation: Notation;
   /** The calls that haven't returned, each with the boot of the machine that makes it. */
   readonly #open = new Map<Pending, Driver>();
 
-  constructor(world: ScriptWorld<Driver>, run: Knowledge) {
+  constructor(world: ScriptWorld<Driver>, run: KnownState) {
     super(world);
     this.run = run;
   }
@@ -62,7 +62,7 @@ export abstract class Cluster extends BaseCluster<Driver> {
   abstract missingSnapshot(node: NodeId, writes: number, hadSnapshot: boolean): Violation;
 
   /** Judges a clerk that has given up. If this returns, the test tries the write again. */
-  abstract judgeGivingUp(write: GivenUp, attempt: number): Promise<void>;
+  abstract judgeGivingUp(write: AbandonedWrite, attempt: number): Promise<void>;
 
   /** Checks what only this language's contract demands of a clerk. */
   checkClerk?(load: Workload): Promise<void>;
@@ -206,7 +206,7 @@ export abstract class Cluster extends BaseCluster<Driver> {
   }
 
   /** Each group must elect a leader, and every call must return, unless its machine has crashed. */
-  protected override undone(present: readonly NodeId[]): Undone | undefined {
+  protected override undone(present: readonly NodeId[]): PendingWork | undefined {
     for (const servers of Map.groupBy(present, groupOf).values()) {
       const hasLeader = servers.some((node) => this.#server(node)?.status.isLeader);
       if (!hasLeader) return { what: say('undone/leader', { servers }), actors: servers };

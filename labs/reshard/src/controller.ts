@@ -1,5 +1,5 @@
 import { SHARDS } from '@lockstep/api';
-import type { Outgoing } from './call-stepper.ts';
+import type { OutgoingCall } from './call-stepper.ts';
 import type { Cluster, Pending } from './cluster.ts';
 import { balanced, gidsOf, groupsOf, type Config } from './config.ts';
 import { describeRequest, type Caller, type Request } from './driver.ts';
@@ -10,7 +10,7 @@ import { broken, say } from './words.ts';
 const BETWEEN_CHANGES_MS = 200;
 
 /** A controller that polls never runs out of calls. The usual design needs about a dozen to move two shards. */
-export const MOST_CALLS = 24;
+export const MAX_CALLS = 24;
 
 /** One of the solution's controllers. It's a client that moves the shards, and the test computes its configurations. */
 export class Controller {
@@ -117,7 +117,7 @@ export class Controller {
   }
 
   /** Waits until a call is delayed, and returns it. Returns nothing if the change ends first. */
-  async delayed(change: Pending): Promise<Outgoing | undefined> {
+  async delayed(change: Pending): Promise<OutgoingCall | undefined> {
     const { held } = this.cluster.client(this.caller.node).stepper;
     await this.cluster.until(change, () => held.length > 0);
     return 'result' in change ? undefined : held[0];
@@ -125,7 +125,7 @@ export class Controller {
 
   /** Lets a change or a recovery make this many calls to groups, and stops it before the next. It may end first. */
   async stopAtMove(change: Pending, moves: number): Promise<void> {
-    for (const _ of upTo(MOST_CALLS)) {
+    for (const _ of upTo(MAX_CALLS)) {
       const call = await this.delayed(change);
       if (call === undefined) return;
       if (groupOf(call.to) !== CONFIGURATIONS && moves-- === 0)

@@ -1,7 +1,7 @@
 /* The store for configurations. It's the layer `kv`, on one server that never fails. */
 import { KV_CONTRACT, OutcomeUnknown } from '@lockstep/api';
 import type { KvImplementation, VersionedClerk } from '@lockstep/api';
-import { anotherContract, noFunction } from '@lockstep/test-harness/services';
+import { anotherContract, missingFunctionError } from '@lockstep/test-harness/services';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import type { CallStepper } from './call-stepper.ts';
 import { intercepted } from './intercept.ts';
@@ -56,6 +56,6 @@ function readLayer(context: Context): KvImplementation {
   if (contract !== KV_CONTRACT) throw anotherContract('kv.ts', KV_CONTRACT);
   const made = (given ?? {}) as Partial<KvImplementation>;
   for (const name of ['server', 'clerk'] as const)
-    if (typeof made[name] !== 'function') throw noFunction('kv.ts', name);
+    if (typeof made[name] !== 'function') throw missingFunctionError('kv.ts', name);
   return made as KvImplementation;
 }

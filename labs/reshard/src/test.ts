@@ -1,6 +1,6 @@
 // Everything that a file of your own tests imports. See docs/own-tests.md.
 import { testsOf } from '@lockstep/test-harness/suite';
-import type { PlayedCluster as Cluster } from './played-cluster.ts';
+import type { PlaygroundCluster as Cluster } from './playground-cluster.ts';
 import type { Settings } from './settings.ts';
 
 export * from '@lockstep/test-harness/faults';

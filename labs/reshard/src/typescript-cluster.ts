@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { invokeWhenBooted } from '@lockstep/test-harness/services';
 import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import type { Server } from './boot.ts';
-import { Cluster, STALL_MS, type GivenUp } from './cluster.ts';
+import { Cluster, STALL_MS, type AbandonedWrite } from './cluster.ts';
 import type { Driver, Snapshot } from './driver.ts';
 import { NOTATION } from './notation.ts';
 import { MAX_LOG_BYTES } from './settings.ts';
@@ -25,7 +25,7 @@ export class TypeScriptCluster extends Cluster {
     return broken('snapshot kept/never', { node, writes, max: MAX_LOG_BYTES }, { kind: 'budget' });
   }
 
-  judgeGivingUp(write: GivenUp): Promise<void> {
+  judgeGivingUp(write: AbandonedWrite): Promise<void> {
     return this.world.fail(broken('contract/gave up', write));
   }
 

@@ -15,7 +15,7 @@ const SNAPSHOT_WRITES = 200;
 /** MIT's test of deletion makes this many Gets before it measures. */
 const GETS_AFTER_MOVE = 300;
 /** How much of a snapshot may remain once half of the data has moved. */
-const MOST_PERCENT = 85;
+const MAX_PERCENT = 85;
 
 /** What a write would be in a store without versions. */
 export type PlainWrite = 'put' | 'append';
@@ -210,11 +210,11 @@ export class Workload {
       },
     ];
     for (const wait of waits) {
-      if (percent <= MOST_PERCENT) break;
+      if (percent <= MAX_PERCENT) break;
       await wait();
       percent = Math.round((100 * (await this.snapshotSize(gid, kept))) / before);
     }
-    if (percent > MOST_PERCENT)
+    if (percent > MAX_PERCENT)
       world.fail(broken('snapshot size/moved shards', { gid, percent }, { kind: 'budget' }));
     // Only now, because a table of duplicates may keep the replies.
     await this.read(large);

@@ -1,7 +1,7 @@
 /* Parts B and C: controllers that fail, return and compete. */
 import type { Cluster, Pending } from '../src/cluster.ts';
 import { toggled } from '../src/config.ts';
-import { Controller, MOST_CALLS } from '../src/controller.ts';
+import { Controller, MAX_CALLS } from '../src/controller.ts';
 import { upTo } from '../src/names.ts';
 import { broken, say } from '../src/words.ts';
 import { QUIET_MS } from '../src/workload.ts';
@@ -155,7 +155,7 @@ export const crashAtEachCall: ShardTest = {
   run: withStore(async ({ cluster, load }) => {
     const shards = cluster.world.draw.sample([...load.keys.keys()], 2);
     await cluster.start(2);
-    for (let calls = 1, isOver = false; calls <= MOST_CALLS && !isOver; calls++) {
+    for (let calls = 1, isOver = false; calls <= MAX_CALLS && !isOver; calls++) {
       const old = await Controller.on(cluster, 'ctl1');
       const before = await old.query();
       const next = toggled(before, 2, shards);
@@ -220,7 +220,7 @@ export const lateAtEachCall: ShardTest = {
     const shard = world.draw.integer(0, load.keys.length - 1);
     const keys = load.keys.slice(shard, shard + 1);
     await cluster.start(2);
-    for (const round of upTo(MOST_CALLS)) {
+    for (const round of upTo(MAX_CALLS)) {
       const old = await Controller.on(cluster, 'ctl1');
       const before = await old.query();
       const change = await old.stopAfter(Math.floor(round / 2), toggled(before, 2, [shard]));

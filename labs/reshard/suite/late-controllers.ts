@@ -4,7 +4,7 @@ import { Controller } from '../src/controller.ts';
 import { say } from '../src/words.ts';
 import { Workload } from '../src/workload.ts';
 import { askDeposedLeader, MOMENT_MS, restartFromSnapshots, withoutLeaders } from './shared/faults.ts';
-import { writeBehindMove, type Scene } from './shared/faults.ts';
+import { writeBehindMove, type MoveContext } from './shared/faults.ts';
 import { reboot, type ShardTest } from './shared/test.ts';
 
 const LATE = ['ctl1', 'ctl2', 'ctl3'];
@@ -13,7 +13,7 @@ const LATE = ['ctl1', 'ctl2', 'ctl3'];
  * Stops a controller before each of a move's first three calls to groups. They resume once the shard has moved, or has
  * come back.
  */
-async function moveWithLateControllers(scene: Scene<Controller>, comesBack: boolean): Promise<void> {
+async function moveWithLateControllers(scene: MoveContext<Controller>, comesBack: boolean): Promise<void> {
   const { cluster, world, admin, load, shard, key } = scene;
   const [first, before] = [await Controller.on(cluster, 'ctl1'), await admin.query()];
   const [next, owner = 0] = [toggled(before, 2, [shard]), before.shards[shard]];

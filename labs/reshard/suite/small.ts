@@ -1,6 +1,6 @@
 /* Tests of one idea each, so that a handout's step can end with one. MIT's lab has no counterparts. */
 import { toggled } from '../src/config.ts';
-import { Controller, MOST_CALLS } from '../src/controller.ts';
+import { Controller, MAX_CALLS } from '../src/controller.ts';
 import { upTo } from '../src/names.ts';
 import { Workload } from '../src/workload.ts';
 import { expectDeletion } from './shared/deletion.ts';
@@ -130,7 +130,7 @@ export const writesDuringMove: ShardTest = {
     const next = toggled(await admin.query(), 2, [shard]);
     const change = await admin.stopAfter(0, next);
     const writes = [];
-    while (writes.length < MOST_CALLS && (await admin.delayed(change)) !== undefined) {
+    while (writes.length < MAX_CALLS && (await admin.delayed(change)) !== undefined) {
       const write = await load.beginWrite(cluster.caller('c1'), 'put', key);
       writes.push(write);
       await cluster.allowTime(MOMENT_MS, () => 'result' in write);
@@ -185,7 +185,7 @@ export const recoveryCrashes: ShardTest = {
       const next = toggled(await old.query(), 2, [shard]);
       await old.allow(0);
       await old.stopAtMove(await old.propose(next), 0);
-      for (const calls of upTo(MOST_CALLS)) {
+      for (const calls of upTo(MAX_CALLS)) {
         await reboot(cluster, 'ctl1');
         const successor = new Controller(cluster, 'ctl1');
         await successor.allow(calls);

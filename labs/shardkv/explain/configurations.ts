@@ -1,18 +1,18 @@
 /* The groups and configurations of a run: who owned a shard when, and how far each group's log has got. */
 import type { NodeId, ShardConfiguration } from '@lockstep/api';
 import { noteAt, StoreRun } from '@lockstep/test-harness/explain';
-import type { Applied, FailedRun, Finding, Sent } from '@lockstep/test-harness/explain';
+import type { AppliedFact, FailedRun, Finding, SentFact } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import { configurationsIn } from '../src/configurations.ts';
-import type { ShardSeen } from '../src/seen.ts';
+import type { ShardObservation } from '../src/seen.ts';
 import { topologyOf, type Group } from '../src/settings.ts';
 import { say } from './words.ts';
 
 export { configurationsIn };
 
 /** A log entry that contains a configuration. */
-export interface Logged {
-  readonly entry: Applied;
+export interface LoggedConfiguration {
+  readonly entry: AppliedFact;
   readonly configuration: ShardConfiguration;
 }
 
@@ -34,7 +34,7 @@ export class ShardRun extends StoreRun {
   /** The configurations that the controller has sent to anyone, by ascending number. */
   readonly configurations: readonly ShardConfiguration[];
 
-  constructor(run: FailedRun<ShardSeen>) {
+  constructor(run: FailedRun<ShardObservation>) {
     const { controllers, otherControllers, groups } = topologyOf(run.servers, run.settings);
     super(run, [controllers, otherControllers, ...groups.map(({ servers }) => servers)]);
     this.shardGroups = groups;
@@ -59,12 +59,12 @@ export class ShardRun extends StoreRun {
   }
 
   /** True if neither end of a call is a client or one of the controller's servers. */
-  isBetweenGroupServers({ node, to }: Sent): boolean {
+  isBetweenGroupServers({ node, to }: SentFact): boolean {
     return this.groupWith(node) !== undefined && this.groupWith(to) !== undefined;
   }
 
   /** True if a call goes from one group to another. */
-  isBetweenGroups(call: Sent): boolean {
+  isBetweenGroups(call: SentFact): boolean {
     return this.isBetweenGroupServers(call) && this.groupWith(call.node) !== this.groupWith(call.to);
   }
 
@@ -81,7 +81,7 @@ export class ShardRun extends StoreRun {
   }
 
   /** Returns the first entry with the highest configuration in a group's log. */
-  latestOf(group: Group): Logged | undefined {
+  latestOf(group: Group): LoggedConfiguration | undefined {
     const highestFirst = this.loggedBy(group).sort((a, b) => b.configuration.number - a.configuration.number);
     return highestFirst[0];
   }
@@ -92,12 +92,12 @@ export class ShardRun extends StoreRun {
   }
 
   /** Returns the entries that a group has applied. Its servers share one log. */
-  logOfGroup(group: Group): readonly Applied[] {
+  logOfGroup(group: Group): readonly AppliedFact[] {
     return this.logOf(group.servers[0] ?? '');
   }
 
   /** Returns the configurations in a group's log. */
-  loggedBy(group: Group): Logged[] {
+  loggedBy(group: Group): LoggedConfiguration[] {
     return this.logOfGroup(group).flatMap((entry) =>
       configurationsIn(entry.command).map((configuration) => ({ entry, configuration })),
     );

@@ -15,8 +15,8 @@ import {
   quoteBriefly,
   restoresOf,
 } from '@lockstep/test-harness/explain';
-import type { Applied, FailedRun, Finding, Replied, Stamp } from '@lockstep/test-harness/explain';
-import type { ShardSeen } from '../src/seen.ts';
+import type { AppliedFact, FailedRun, Finding, RepliedFact, Stamp } from '@lockstep/test-harness/explain';
+import type { ShardObservation } from '../src/seen.ts';
 import { say } from './words.ts';
 import { configurationsIn, type ShardRun } from './configurations.ts';
 
@@ -27,7 +27,7 @@ interface SentConfiguration {
 }
 
 /** Says where a wrong answer of the controller came from. */
-export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): Iterable<Finding> {
+export function* explainController(store: ShardRun, run: FailedRun<ShardObservation>): Iterable<Finding> {
   const { events = [], phrase } = run.violation;
   const results = observationsOf(run, 'told');
   const lastAnswer = store.answerAt(results.at(-1));
@@ -46,7 +46,7 @@ export function* explainController(store: ShardRun, run: FailedRun<ShardSeen>): 
 }
 
 /** Shows the last change that is in the log twice, and a snapshot that may have lost the clerk's session in between. */
-function explainDuplicateChange(store: ShardRun, answer: Replied): Finding[] {
+function explainDuplicateChange(store: ShardRun, answer: RepliedFact): Finding[] {
   const changes = store.logOf(answer.node).filter(isChange);
   const duplicate = lastDuplicate(changes);
   if (duplicate === undefined) return [];
@@ -66,14 +66,16 @@ function explainDuplicateChange(store: ShardRun, answer: Replied): Finding[] {
 }
 
 /** Commands have the student's format, so the operation's name may be a value or the name of a field. */
-function isChange({ command }: Applied): boolean {
+function isChange({ command }: AppliedFact): boolean {
   const isVerb = (text: unknown): boolean => typeof text === 'string' && /^(?:join|leave|move)$/i.test(text);
   return findPart(command, (part, name) => isVerb(part) || isVerb(name)) !== undefined;
 }
 
-function lastDuplicate(entries: readonly Applied[]): { first: Applied; again: Applied } | undefined {
-  const firstByCommand = new Map<string, Applied>();
-  let duplicate: { first: Applied; again: Applied } | undefined;
+function lastDuplicate(
+  entries: readonly AppliedFact[],
+): { first: AppliedFact; again: AppliedFact } | undefined {
+  const firstByCommand = new Map<string, AppliedFact>();
+  let duplicate: { first: AppliedFact; again: AppliedFact } | undefined;
   for (const entry of entries) {
     const command = fingerprint(entry.command);
     const first = firstByCommand.get(command);

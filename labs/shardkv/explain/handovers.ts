@@ -16,7 +16,14 @@ import {
   valueOf,
   versionMade,
 } from '@lockstep/test-harness/explain';
-import type { Anomaly, Applied, Finding, Operation, Replied, Stamp } from '@lockstep/test-harness/explain';
+import type {
+  Anomaly,
+  AppliedFact,
+  Finding,
+  Operation,
+  RepliedFact,
+  Stamp,
+} from '@lockstep/test-harness/explain';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
 import { ownerName, type ShardRun } from './configurations.ts';
@@ -66,7 +73,11 @@ function missingValue(missed: Operation | undefined, key: string): Excerpt['miss
 }
 
 /** Says so if a server answered for a shard that its log assigns to another group. */
-export function explainOwner(store: ShardRun, key: string, answer: Replied | undefined): Finding | undefined {
+export function explainOwner(
+  store: ShardRun,
+  key: string,
+  answer: RepliedFact | undefined,
+): Finding | undefined {
   const group = store.groupWith(answer?.node);
   if (answer === undefined || group === undefined) return undefined;
   const { node, received } = answer;
@@ -74,7 +85,7 @@ export function explainOwner(store: ShardRun, key: string, answer: Replied | und
 
   // Find the configuration that was in force for the request: the last before its entry, or else before its arrival.
   const requestEntry = entryOfRequest(store, key, answer);
-  const precedesRequest = (entry: Applied): boolean =>
+  const precedesRequest = (entry: AppliedFact): boolean =>
     requestEntry === undefined ? entry.atMs < received.atMs : entry.index < requestEntry.index;
   const logged = store.loggedBy(group).filter(({ entry }) => entry.atMs <= answer.atMs);
   const position = logged.findLastIndex(({ entry }) => precedesRequest(entry));
@@ -100,7 +111,7 @@ export function explainOwner(store: ShardRun, key: string, answer: Replied | und
 }
 
 /** Returns the log entry that executed a request. A read may have none. */
-function entryOfRequest(store: ShardRun, key: string, answer: Replied): Applied | undefined {
+function entryOfRequest(store: ShardRun, key: string, answer: RepliedFact): AppliedFact | undefined {
   const log = store.logOf(answer.node);
   const write = store.writeIn(answer.call);
   // A duplicate may get its remembered result, so it's the request's first entry that counts.
@@ -115,7 +126,7 @@ function explainTransfer(
   store: ShardRun,
   key: string,
   write: Operation,
-  answer: Replied,
+  answer: RepliedFact,
   isRepeated: boolean,
 ): Finding[] {
   // The shard may have moved on since the write was repeated.

@@ -11,7 +11,7 @@ import {
   valueOf,
 } from '@lockstep/test-harness/explain';
 import type { Anomaly, FailedRun, Finding } from '@lockstep/test-harness/explain';
-import type { ShardSeen } from '../src/seen.ts';
+import type { ShardObservation } from '../src/seen.ts';
 import { isAbout } from '../src/words.ts';
 import { explainSkip, ShardRun } from './configurations.ts';
 import { explainController } from './controller.ts';
@@ -21,7 +21,7 @@ import { explainStall } from './stalls.ts';
 import { explainTransaction } from './transactions.ts';
 
 /** Explains a failure of the sharded store. */
-export function* explainShards(run: FailedRun<ShardSeen>): Iterable<Finding> {
+export function* explainShards(run: FailedRun<ShardObservation>): Iterable<Finding> {
   const { violation } = run;
   const { kind } = violation;
   if (kind !== 'safety' && kind !== 'liveness' && !isAbout(violation, 'contract')) return;

@@ -1,7 +1,7 @@
 /* Picks the entries about one shard from a group's log. The commands are the student's, so we go by their contents. */
 import { shardOf } from '@lockstep/api';
 import { findPart, findText, fingerprint, hasString, noteAt, quote } from '@lockstep/test-harness/explain';
-import type { Applied, Evidence } from '@lockstep/test-harness/explain';
+import type { AppliedFact, Evidence } from '@lockstep/test-harness/explain';
 import type { Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
@@ -23,7 +23,7 @@ export interface Excerpt {
   /** The listing says whether each later entry with the key has this write's value. */
   readonly missed?: { readonly value: string; readonly atMs: number } | undefined;
   /** Selects among the entries that mention the shard. */
-  readonly only?: (entry: Applied) => boolean;
+  readonly only?: (entry: AppliedFact) => boolean;
 }
 
 /** True if data contains a key, or has the number of its shard in a field that is named after shards. */
@@ -44,13 +44,13 @@ export function namesShard(data: unknown, shard: number): boolean {
 }
 
 /** Returns a group's entries about a key's shard, apart from configurations and single operations. */
-export function entriesAbout(store: ShardRun, group: Group, key: string): Applied[] {
+export function entriesAbout(store: ShardRun, group: Group, key: string): AppliedFact[] {
   return store
     .logOfGroup(group)
     .filter((entry) => !store.operationsAt.has(entry) && isAboutShard(entry.command, key) && !isRead(entry));
 }
 
-function isRead({ command }: Applied): boolean {
+function isRead({ command }: AppliedFact): boolean {
   const verb = findPart(command, (part) => typeof part === 'string' && part.toLowerCase() === 'get');
   return verb !== undefined && verb.path.length <= READ_DEPTH;
 }
@@ -67,8 +67,8 @@ export function describeShardLog(store: ShardRun, group: Group, excerpt: Excerpt
 }
 
 /** Describes the configurations in a group's log that give it a shard, or take the shard away. */
-function describeReassignments(store: ShardRun, group: Group, shard: number): Map<Applied, Sentence> {
-  const rows = new Map<Applied, Sentence>();
+function describeReassignments(store: ShardRun, group: Group, shard: number): Map<AppliedFact, Sentence> {
+  const rows = new Map<AppliedFact, Sentence>();
   const moves = new Set(store.ownersOf(shard).map(({ number }) => number));
   let previousOwner = 0;
   let highest = 0;
@@ -92,9 +92,9 @@ function describeCommands(
   store: ShardRun,
   group: Group,
   { key, missed, only = () => true }: Excerpt,
-  reassignments: ReadonlyMap<Applied, Sentence>,
-): Map<Applied, Sentence> {
-  const rows = new Map<Applied, Sentence>();
+  reassignments: ReadonlyMap<AppliedFact, Sentence>,
+): Map<AppliedFact, Sentence> {
+  const rows = new Map<AppliedFact, Sentence>();
   const selected = new Set(entriesAbout(store, group, key).filter(only));
   const firstIndexOf = new Map<string, number>();
   let previous: string | undefined;

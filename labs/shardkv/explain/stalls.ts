@@ -19,7 +19,7 @@ import {
   recentMs,
   restoresOf,
 } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Operation, Sent } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, Operation, SentFact } from '@lockstep/test-harness/explain';
 import { formatMs, type Sentence } from '@lockstep/test-harness/suite';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
@@ -182,12 +182,12 @@ function describeLeader(store: ShardRun, group: Group): Rows {
 /** Lists the calls that groups keep making to each other, or to a controller that doesn't answer. */
 function describeGroupCalls(
   store: ShardRun,
-  recentCalls: readonly Sent[],
+  recentCalls: readonly SentFact[],
   shard: number,
   isAboutIt: (data: unknown) => boolean,
 ): Rows {
   // Groups poll the controller all the time. That is only worth showing if it never answers.
-  const isToGroup = ({ to }: Sent): boolean => store.groupWith(to) !== undefined;
+  const isToGroup = ({ to }: SentFact): boolean => store.groupWith(to) !== undefined;
   const controllerAnswers = recentCalls.some((call) => !isToGroup(call) && call.returned?.isInTime === true);
   const relevant = controllerAnswers ? recentCalls.filter(isToGroup) : recentCalls;
   const outcomes = outcomesOf(store.run, store.toLeaders(relevant));
@@ -203,7 +203,7 @@ function describeGroupCalls(
 }
 
 /** Says when a group last called another. The record of a long run may have dropped later calls. */
-function describeSilence({ run }: ShardRun, last: Sent | undefined): Sentence | undefined {
+function describeSilence({ run }: ShardRun, last: SentFact | undefined): Sentence | undefined {
   const hasGap = factsOf(run, 'gap').length > 0;
   if (last === undefined) return hasGap ? undefined : say('no handover', {});
   const at = formatMs(last.atMs);

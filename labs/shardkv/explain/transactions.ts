@@ -18,7 +18,7 @@ import {
   restoresOf,
   valueOf,
 } from '@lockstep/test-harness/explain';
-import type { Applied, Evidence, Finding, Operation, Sent } from '@lockstep/test-harness/explain';
+import type { AppliedFact, Evidence, Finding, Operation, SentFact } from '@lockstep/test-harness/explain';
 import type { Group } from '../src/settings.ts';
 import { say } from './words.ts';
 import type { ShardRun } from './configurations.ts';
@@ -49,7 +49,7 @@ export function explainTransaction(
   const id = findPart(prepare?.value, (_, name) => ID_FIELD.test(name));
   const hasId = (data: unknown): boolean => id !== undefined && hasEqualPart(data, id.value);
   const witnessText = valueOf(witness, key) || key;
-  const isRelevant = ({ atMs, command }: Applied): boolean => {
+  const isRelevant = ({ atMs, command }: AppliedFact): boolean => {
     if (atMs < fromMs) return false;
     return id === undefined || hasId(command) || hasString(command, witnessText);
   };
@@ -73,8 +73,8 @@ function firstCallWithWrite(
   store: ShardRun,
   transaction: Operation,
   key: string,
-  groupCalls: readonly Sent[],
-): Sent | undefined {
+  groupCalls: readonly SentFact[],
+): SentFact | undefined {
   const value = valueOf(transaction, key);
   const calls = [...store.toLeaders(groupCalls), ...store.callsOf(transaction)];
   return calls.find((call) => hasString(call.value, key) && hasString(call.value, value));

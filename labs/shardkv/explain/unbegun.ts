@@ -1,16 +1,16 @@
-import type { UnbegunFinder } from '@lockstep/test-harness/explain';
-import type { ShardSeen } from '../src/seen.ts';
+import type { UnstartedWorkFinder } from '@lockstep/test-harness/explain';
+import type { ShardObservation } from '../src/seen.ts';
 import { say } from './words.ts';
 
 /** Recognizes groups that don't hand over shards yet: the configuration changed under their data, and none sent any. */
-export const unbegun: UnbegunFinder<unknown, ShardSeen> = ({ nodes }) => {
+export const unbegun: UnstartedWorkFinder<unknown, ShardObservation> = ({ nodes }) => {
   let hasData = false;
   let hasChanged = false;
   let wasEmpty = false;
   const members = new Set<number>();
   const changeRequests = new Set<string>();
 
-  function trackRequest({ id, controller, input }: ShardSeen & { kind: 'asked' }): void {
+  function trackRequest({ id, controller, input }: ShardObservation & { kind: 'asked' }): void {
     // The groups don't follow a second controller, whose servers are m1, m2 and so on.
     if (controller.startsWith('m')) return;
     if (input.op !== 'query') changeRequests.add(id);

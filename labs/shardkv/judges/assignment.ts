@@ -1,14 +1,14 @@
 import { NO_GROUP, SHARDS } from '@lockstep/api';
 import type { GroupId, NodeId, ShardConfiguration } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Administration } from '../src/seen.ts';
+import type { AdminRequest } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 
 /** Checks that a configuration follows from the previous one by an operation. Returns what's wrong, if anything. */
-export function complaintAbout(
+export function describeInvalidChange(
   before: ShardConfiguration,
   after: ShardConfiguration,
-  made: Exclude<Administration, { op: 'query' }>,
+  made: Exclude<AdminRequest, { op: 'query' }>,
 ): Sentence | undefined {
   const complaint = complaintAboutGroups(groupsAfter(before, made), after.groups);
   if (complaint !== undefined) return complaint;
@@ -21,7 +21,7 @@ type Groups = Readonly<Record<string, readonly NodeId[]>>;
 
 function groupsAfter(
   { groups }: ShardConfiguration,
-  made: Exclude<Administration, { op: 'query' }>,
+  made: Exclude<AdminRequest, { op: 'query' }>,
 ): ReadonlyMap<string, readonly NodeId[]> {
   const expected = new Map(Object.entries(groups));
   if (made.op === 'join') {

@@ -2,14 +2,14 @@ import { NO_GROUP } from '@lockstep/api';
 import type { NodeId, ShardConfiguration } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Judge, Moment, Violation } from '@lockstep/test-harness/suite';
-import type { Administration, Asked, ShardSeen, Told } from '../src/seen.ts';
+import type { AdminRequest, ControllerCalled, ShardObservation, ControllerReturned } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
-import { complaintAbout } from './assignment.ts';
+import { describeInvalidChange } from './assignment.ts';
 
-type Change = Exclude<Administration, { op: 'query' }>;
+type Change = Exclude<AdminRequest, { op: 'query' }>;
 
 interface Pending {
-  readonly input: Administration;
+  readonly input: AdminRequest;
   /** The highest number that any operation had returned when this one was called. */
   readonly floor: number;
 }
@@ -18,7 +18,7 @@ interface Pending {
  * Checks that the controller is linearizable and that its configurations follow the contract. Each change returns the
  * number of the configuration that it created, so the order is known without a search.
  */
-export function configurations(): Judge<ShardSeen> {
+export function configurations(): Judge<ShardObservation> {
   const histories = new Map<NodeId, History>();
   const historyOf = (controller: NodeId): History =>
     histories.getOrInsertComputed(controller, () => new History());
@@ -50,12 +50,12 @@ class History {
   /** The highest configuration number returned so far. */
   #highest = 0;
 
-  asked({ id, input }: Asked): void {
+  asked({ id, input }: ControllerCalled): void {
     if (input.op !== 'query') this.#changes++;
     this.#pending.set(id, { input, floor: this.#highest });
   }
 
-  told({ id, output }: Told, moment: Moment): Violation | undefined {
+  told({ id, output }: ControllerReturned, moment: Moment): Violation | undefined {
     const pending = this.#pending.get(id);
     if (pending === undefined) return undefined;
     this.#pending.delete(id);
@@ -69,7 +69,7 @@ class History {
     return this.#queried(input.op === 'query' ? input.number : undefined, output, floor, moment);
   }
 
-  #changed(input: Administration, number: number, floor: number, returned: Moment): Violation | undefined {
+  #changed(input: AdminRequest, number: number, floor: number, returned: Moment): Violation | undefined {
     if (input.op === 'query') return undefined;
     if (number <= floor) {
       return broken('configurations/known before', { operation: input.op, number, before: floor });
@@ -127,7 +127,7 @@ class History {
       this.#made.get(number),
     ];
     if (before === undefined || after === undefined || made === undefined) return undefined;
-    const complaint = complaintAbout(before, after, made.change);
+    const complaint = describeInvalidChange(before, after, made.change);
     if (complaint === undefined) return undefined;
     const owners = { before: describeOwners(before), after: describeOwners(after) };
     const values = { number, complaint, operation: nameOf(made.change), ...owners };
@@ -145,7 +145,7 @@ class History {
     for (const [number, after] of this.#known) {
       const before = this.#known.get(number - 1);
       if (number === 0 || before === undefined || this.#made.has(number)) continue;
-      const maker = unfinished.findIndex((made) => complaintAbout(before, after, made) === undefined);
+      const maker = unfinished.findIndex((made) => describeInvalidChange(before, after, made) === undefined);
       if (maker < 0)
         return broken('configurations/made by none', { number, after: show(after), before: show(before) });
       unfinished.splice(maker, 1);

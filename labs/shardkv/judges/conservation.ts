@@ -1,13 +1,13 @@
 import type { NodeId } from '@lockstep/api';
 import { spanOf } from '@lockstep/linearizability';
-import type { TransactionsInput, Versioned } from '@lockstep/linearizability';
+import type { TransactionsInput, VersionedValue } from '@lockstep/linearizability';
 import type { Sentence } from '@lockstep/sentences';
 import { machineOf } from '@lockstep/test-harness/services';
 import type { Judge, Violation } from '@lockstep/test-harness/suite';
-import { ACCOUNTS, amountOf, OPENING, TOTAL } from '../src/accounts.ts';
-import type { ShardSeen } from '../src/seen.ts';
+import { ACCOUNTS, amountOf, OPENING_BALANCE, TOTAL } from '../src/accounts.ts';
+import type { ShardObservation } from '../src/seen.ts';
 import { broken, say, type Property } from '../src/words.ts';
-import { Writers } from './half-seen.ts';
+import { Writers } from './fractured-reads.ts';
 
 /** A transaction that reads all accounts. */
 interface Audit {
@@ -28,14 +28,14 @@ interface Found {
  * search and doesn't depend on who wrote what, so it's an independent check on strict serializability. The judge
  * looks for the half-visible transaction only to explain a failure.
  */
-export function conservation(): Judge<ShardSeen> {
+export function conservation(): Judge<ShardObservation> {
   const audits = new Map<string, Audit>();
   const writers = new Writers();
   let before: Found | undefined;
 
   function judge(
     { node, client, calledMs }: Audit,
-    entries: readonly Versioned[],
+    entries: readonly VersionedValue[],
     atMs: number,
   ): Violation | undefined {
     // All accounts are empty until they are opened.
@@ -72,9 +72,9 @@ export function conservation(): Judge<ShardSeen> {
 }
 
 /** Lists the accounts that have changed since the last correct audit, or since they were opened. */
-function changes(entries: readonly Versioned[], before: Found | undefined): Sentence {
+function changes(entries: readonly VersionedValue[], before: Found | undefined): Sentence {
   const changed = entries.flatMap(({ value }, place) => {
-    const was = before === undefined ? `${OPENING}` : before.values[place];
+    const was = before === undefined ? `${OPENING_BALANCE}` : before.values[place];
     const nothing = say('nothing', {});
     const values = { account: ACCOUNTS[place] ?? '', before: was ?? nothing, now: value || nothing };
     return value === was ? [] : say('change', values);

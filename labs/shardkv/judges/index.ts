@@ -3,16 +3,16 @@ import type { TransactionsInput, TransactionsOutput } from '@lockstep/linearizab
 import { exactlyOnce, linearizable } from '@lockstep/test-harness/judges';
 import type { AppendEvent, HistoryEvent } from '@lockstep/test-harness/judges';
 import { historyEventOf, machineOf } from '@lockstep/test-harness/services';
-import type { Called, Returned } from '@lockstep/test-harness/services';
+import type { OperationCalled, OperationReturned } from '@lockstep/test-harness/services';
 import type { Judge } from '@lockstep/test-harness/suite';
-import type { ShardSeen } from '../src/seen.ts';
+import type { ShardObservation } from '../src/seen.ts';
 import { conservation } from './conservation.ts';
 import { configurations } from './configurations.ts';
 import { majorities } from './majorities.ts';
-import type { SeenWorld } from './majorities.ts';
+import type { MajoritiesView } from './majorities.ts';
 
 /** Creates the judges for one run. */
-export function judges(world: SeenWorld): readonly Judge<ShardSeen>[] {
+export function judges(world: MajoritiesView): readonly Judge<ShardObservation>[] {
   return [
     configurations(),
     exactlyOnce(appendEventsOf),
@@ -23,16 +23,16 @@ export function judges(world: SeenWorld): readonly Judge<ShardSeen>[] {
 }
 
 /** A transaction is one operation over all its keys, so linearizability here means strict serializability. */
-function historyOf(seen: ShardSeen): HistoryEvent<TransactionsInput, TransactionsOutput> | undefined {
+function historyOf(seen: ShardObservation): HistoryEvent<TransactionsInput, TransactionsOutput> | undefined {
   return seen.kind === 'called' || seen.kind === 'returned' ? historyEventOf(seen) : undefined;
 }
 
-function appendEventsOf(seen: ShardSeen): readonly AppendEvent[] {
+function appendEventsOf(seen: ShardObservation): readonly AppendEvent[] {
   if (seen.kind === 'called') return callsOf(seen);
   return seen.kind === 'returned' ? endsOf(seen) : [];
 }
 
-function callsOf({ id, client: clerk, input }: Called<TransactionsInput>): AppendEvent[] {
+function callsOf({ id, client: clerk, input }: OperationCalled<TransactionsInput>): AppendEvent[] {
   const client = machineOf(clerk);
   switch (input.op) {
     case 'get':
@@ -49,7 +49,7 @@ function callsOf({ id, client: clerk, input }: Called<TransactionsInput>): Appen
   }
 }
 
-function endsOf({ id, output }: Returned<TransactionsOutput>): AppendEvent[] {
+function endsOf({ id, output }: OperationReturned<TransactionsOutput>): AppendEvent[] {
   if (typeof output !== 'object') return [{ kind: 'appended', id }];
   if (!('entries' in output)) return [{ kind: 'read', id, value: output.value }];
   return output.entries.map(({ value }, place) => ({ kind: 'read', id: `${id}/${place}`, value }));

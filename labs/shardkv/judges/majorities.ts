@@ -3,11 +3,11 @@ import type { TransactionsInput, TransactionsOutput } from '@lockstep/linearizab
 import { majority } from '@lockstep/test-harness/judges';
 import type { MajorityEvent } from '@lockstep/test-harness/judges';
 import type { Judge, WorldView } from '@lockstep/test-harness/suite';
-import type { ShardSeen } from '../src/seen.ts';
+import type { ShardObservation } from '../src/seen.ts';
 import { say } from '../src/words.ts';
 
 /** The part of the world that this judge needs. */
-export type SeenWorld = Pick<WorldView, 'servers' | 'causality'> &
+export type MajoritiesView = Pick<WorldView, 'servers' | 'causality'> &
   Partial<Pick<WorldView, 'settings' | 'isWriting'>>;
 
 /**
@@ -15,11 +15,16 @@ export type SeenWorld = Pick<WorldView, 'servers' | 'causality'> &
  * for a new configuration and the controller's servers. Any group will do, because a shard may move while an
  * operation is in flight.
  */
-export function majorities({ servers, causality, isWriting, settings = {} }: SeenWorld): Judge<ShardSeen> {
+export function majorities({
+  servers,
+  causality,
+  isWriting,
+  settings = {},
+}: MajoritiesView): Judge<ShardObservation> {
   const isDurable = settings['isForgetful'] !== true;
   const groups = new Map<string, readonly NodeId[]>();
 
-  function read(seen: ShardSeen): MajorityEvent | undefined {
+  function read(seen: ShardObservation): MajorityEvent | undefined {
     switch (seen.kind) {
       case 'asked':
         if (seen.input.op === 'join')

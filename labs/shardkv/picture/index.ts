@@ -1,7 +1,7 @@
 import { shardOf, type NodeId } from '@lockstep/api';
 import {
   brief,
-  few,
+  pickNodes,
   inGrid,
   label,
   leftOut,
@@ -9,43 +9,51 @@ import {
   TOKEN_STEP,
   wires,
 } from '@lockstep/test-harness/explain';
-import type { Chip, Loose, Offer, Painter, Piece, Point, Scene } from '@lockstep/test-harness/explain';
+import type {
+  Chip,
+  UnplacedChip,
+  ActionButton,
+  Painter,
+  Piece,
+  Point,
+  Scene,
+} from '@lockstep/test-harness/explain';
 import { tokenOf } from '@lockstep/test-harness/judges';
 import type { Group } from '../src/settings.ts';
 import { labelOf } from './keys.ts';
-import { Shards, type Seen, type Shard } from './shards.ts';
+import { Shards, type PictureObservation, type Shard } from './shards.ts';
 import { say } from './words.ts';
 
 const WIDTH = 480;
 const MIDDLE = WIDTH / 2;
 const BOX = { width: 166, height: 142, gap: 10 };
-const MOST_GROUPS = 6;
+const MAX_GROUPS = 6;
 /** The keys of the playground. Their shards are 3 and 10, which most designs give to different groups. */
 const KEYS = ['x', 's'];
 
 /** The playground's buttons, which call a lab's own `Cluster`. */
 export interface Offers {
-  controller?(): Offer[];
-  group(id: number): Offer[];
-  client(node: NodeId, value: string, isOff: boolean): Offer[];
+  controller?(): ActionButton[];
+  group(id: number): ActionButton[];
+  client(node: NodeId, value: string, isOff: boolean): ActionButton[];
 }
 
 /** This lab's picture. */
-export function picture(scene: Scene): Painter<Seen> {
+export function picture(scene: Scene): Painter<PictureObservation> {
   const shards = new Shards(scene);
   return painterOf(scene, shards, { group: (id) => groupOffers(shards, id), client: clientOffers });
 }
 
 /** Draws the groups left and right, each with its shards. The controller, moving shards and clients are in between. */
-export function painterOf(scene: Scene, shards: Shards, offers: Offers): Painter<Seen> {
+export function painterOf(scene: Scene, shards: Shards, offers: Offers): Painter<PictureObservation> {
   const buttons = scene.isPlayed ? offers : undefined;
   const { groups, controllers, clients, administrators } = shards.topology;
-  const height = Math.max(410, Math.ceil(Math.min(groups.length, MOST_GROUPS) / 2) * (BOX.height + BOX.gap));
+  const height = Math.max(410, Math.ceil(Math.min(groups.length, MAX_GROUPS) / 2) * (BOX.height + BOX.gap));
   const isSmall =
     groups.length <= 2 &&
     [controllers, ...groups.map(({ servers }) => servers)].every(({ length }) => length === 1);
   const singles = groups.flatMap(({ servers }) => servers);
-  const shownClients = few(scene, clients, 2);
+  const shownClients = pickNodes(scene, clients, 2);
   return {
     width: WIDTH,
     height,
@@ -93,12 +101,12 @@ function shownGroups(scene: Scene, { topology: { groups }, all }: Shards): Group
   const rank = ({ id, servers }: Group): number =>
     2 * Number(servers.includes(scene.violation?.node ?? '')) +
     Number(all.some(({ group, move }) => group === id || move?.to === id));
-  const kept = groups.toSorted((a, b) => rank(b) - rank(a)).slice(0, MOST_GROUPS);
+  const kept = groups.toSorted((a, b) => rank(b) - rank(a)).slice(0, MAX_GROUPS);
   return groups.filter((group) => kept.includes(group));
 }
 
 function controllerPieces(scene: Scene, { topology, leaders, latest }: Shards, buttons?: Offers): Piece[] {
-  const shown = few(scene, topology.controllers, 3, (node) => Number(leaders.has(node)));
+  const shown = pickNodes(scene, topology.controllers, 3, (node) => Number(leaders.has(node)));
   const note = say('configuration', { number: latest });
   return [
     label('controller', say('controller', {}), { x: MIDDLE, y: 10 }, 130),
@@ -140,7 +148,7 @@ function blamedKeys({ violation }: Scene): string[] {
   return typeof key === 'string' ? key.split(', ') : [];
 }
 
-function chipOf(scene: Scene, shards: Shards, { shard, group: from, move }: Shard): Loose {
+function chipOf(scene: Scene, shards: Shards, { shard, group: from, move }: Shard): UnplacedChip {
   const isBlamed = scene.hasFailed && blamedKeys(scene).some((key) => shardOf(key) === shard);
   const isLocked = shards.isLocked(shard);
   return {
@@ -158,7 +166,7 @@ function keyPieces(scene: Scene, shards: Shards, { id }: Group, { x, y }: Point)
   const keys = scene.isPlayed ? KEYS : blamedKeys(scene);
   const chips = keys
     .filter((key) => shards.all[shardOf(key)]?.group === id)
-    .map((key): Loose => {
+    .map((key): UnplacedChip => {
       const [shard, value] = [shardOf(key), shards.keys.valueOf(key)];
       const place = say('key', { key: brief(key, 6), shard });
       const isLocked = shards.isLocked(shard);
@@ -181,7 +189,7 @@ function keyPieces(scene: Scene, shards: Shards, { id }: Group, { x, y }: Point)
   });
 }
 
-function inRow({ text, title, tone, look }: Loose): Chip {
+function inRow({ text, title, tone, look }: UnplacedChip): Chip {
   return { text, title, tone, look };
 }
 
@@ -192,7 +200,7 @@ function groupPieces(scene: Scene, shards: Shards, group: Group, { x, y }: Point
   const chips = shards.all
     .filter((one) => one.group === id && !one.move)
     .map((one) => chipOf(scene, shards, one));
-  const shown = few(scene, servers, 3, (node) => Number(shards.leaders.has(node)));
+  const shown = pickNodes(scene, servers, 3, (node) => Number(shards.leaders.has(node)));
   const tone = number < shards.latest ? 'warn' : 'plain';
   return [
     {
@@ -231,7 +239,7 @@ function groupPieces(scene: Scene, shards: Shards, group: Group, { x, y }: Point
   ];
 }
 
-function groupOffers({ members, changes, all }: Shards, id: number): Offer[] {
+function groupOffers({ members, changes, all }: Shards, id: number): ActionButton[] {
   const shard = shardOf('x');
   const isOff = changes.size > 0;
   const take = {
@@ -250,7 +258,7 @@ function groupOffers({ members, changes, all }: Shards, id: number): Offer[] {
 function movingPieces(scene: Scene, shards: Shards, middleY: number, hasWire: boolean): Piece[] {
   const moving = shards.all.filter(({ move }) => move !== undefined);
   const chips = moving.map((one) => chipOf(scene, shards, one));
-  const gridOf = (some: readonly Loose[], y: number, rows: number): Piece[] =>
+  const gridOf = (some: readonly UnplacedChip[], y: number, rows: number): Piece[] =>
     inGrid(some, {
       id: 'moving',
       x: MIDDLE - 19.5 * Math.min(3, some.length),
@@ -308,7 +316,7 @@ function clientPieces(buttons: Offers | undefined, shards: Shards, node: NodeId,
   ];
 }
 
-function clientOffers(node: NodeId, value: string, isOff: boolean): Offer[] {
+function clientOffers(node: NodeId, value: string, isOff: boolean): ActionButton[] {
   const common = { via: ['clerk', node, { withinMs: 60_000 }], isOff } as const;
   const writes = KEYS.map((key) => ({ key, value: tokenOf(value) }));
   return [

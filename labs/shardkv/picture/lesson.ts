@@ -9,14 +9,14 @@ import {
 } from '@lockstep/test-harness/explain';
 import lab from '../lab.ts';
 import { picture as playground } from './index.ts';
-import { Shards, type Seen } from './shards.ts';
+import { Shards, type PictureObservation } from './shards.ts';
 import { say } from './words.ts';
 
 const SHARD = shardOf('x');
 const COPY = { kind: 'token', y: 120, width: 120, tone: 'active' } as const;
 
 /** Draws the playground without the numbers of its configurations, and both copies of x once its shard moves. */
-function picture(scene: Scene): Painter<Seen> {
+function picture(scene: Scene): Painter<PictureObservation> {
   const painter = playground(scene);
   const shards = new Shards(scene);
   const values = new Map<string, string>();

@@ -3,22 +3,30 @@ import type { TransactionsInput } from '@lockstep/linearizability';
 import {
   brief,
   findPart,
-  gistOf,
+  summarizeMessage,
   hasString,
   isWrongResult,
   keysOf,
   replyTo,
 } from '@lockstep/test-harness/explain';
-import type { Applied, Chip, Fact, Replied, Scene, Sent, Text } from '@lockstep/test-harness/explain';
+import type {
+  AppliedFact,
+  Chip,
+  Fact,
+  RepliedFact,
+  Scene,
+  SentFact,
+  Text,
+} from '@lockstep/test-harness/explain';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
 import { configurationsIn } from '../explain/configurations.ts';
-import type { Administration, ShardSeen } from '../src/seen.ts';
+import type { AdminRequest, ShardObservation } from '../src/seen.ts';
 import { topologyOf, type Group, type Topology } from '../src/settings.ts';
 import { Keys, labelOf, writesOf } from './keys.ts';
 import { say } from './words.ts';
 
-/** What the painter observes. `RaftBelow` reports each accepted call of `start`. */
-export type Seen = ShardSeen | { readonly kind: 'started'; readonly index: number };
+/** What the painter observes. `ObservedRaft` reports each accepted call of `start`. */
+export type PictureObservation = ShardObservation | { readonly kind: 'started'; readonly index: number };
 
 /** Where a shard's data is. */
 export interface Shard {
@@ -65,7 +73,7 @@ export class Shards {
   readonly numbers = new Map<number, number>();
   readonly leaders = new Set<NodeId>();
   readonly open = new Map<string, Operation>();
-  readonly changes = new Map<string, Administration>();
+  readonly changes = new Map<string, AdminRequest>();
   /** Each client's two latest results. A wrong one stays. */
   readonly results = new Map<NodeId, readonly Chip[]>();
   readonly keys = new Keys();
@@ -94,19 +102,19 @@ export class Shards {
   }
 
   /** Labels a client's request with its operation, and the reply with what it answers. */
-  label(message: Sent | Replied): Text {
+  label(message: SentFact | RepliedFact): Text {
     const call = message.kind === 'sent' ? message : message.call;
     const { input } =
       [...this.open.values()].find(
         (one) => one.client === call.node && keysOf(one.input).some((key) => hasString(call.value, key)),
       ) ?? {};
-    if (input === undefined) return gistOf(message, 'shard');
+    if (input === undefined) return summarizeMessage(message, 'shard');
     if (message.kind === 'sent') return labelOf(input);
     return replyTo(input.op === 'transact' ? input.op : labelOf(input), message);
   }
 
   /** Returns true if the state may have changed. */
-  see(fact: Fact<Seen>): boolean {
+  see(fact: Fact<PictureObservation>): boolean {
     if (this.#scene.isPlayed) this.#judge(fact.atMs);
     if (fact.kind === 'applied') return this.#apply(fact);
     if (fact.kind === 'seen' && fact.seen.kind === 'returned') {
@@ -128,7 +136,7 @@ export class Shards {
     return this.topology.groups.find(({ servers }) => servers.includes(node ?? ''));
   }
 
-  #observe(node: NodeId, seen: Seen): boolean {
+  #observe(node: NodeId, seen: PictureObservation): boolean {
     if (seen.kind === 'status') this.leaders[seen.isLeader ? 'add' : 'delete'](node);
     else if (seen.kind === 'called') {
       this.open.set(seen.id, { client: node, input: seen.input, locks: new Map(), indexes: new Map() });
@@ -144,7 +152,7 @@ export class Shards {
     return true;
   }
 
-  #change({ id, output, controller }: Seen & { kind: 'told' }): void {
+  #change({ id, output, controller }: PictureObservation & { kind: 'told' }): void {
     const change = this.changes.get(id);
     this.changes.delete(id);
     if (typeof output !== 'number' || !this.topology.controllers.includes(controller)) return;
@@ -159,7 +167,7 @@ export class Shards {
     this.latest = Math.max(this.latest, number);
   }
 
-  #return(node: NodeId, { id, output }: Seen & { kind: 'returned' }, isWrong: boolean): void {
+  #return(node: NodeId, { id, output }: PictureObservation & { kind: 'returned' }, isWrong: boolean): void {
     const open = this.open.get(id);
     this.open.delete(id);
     if (open === undefined) return;
@@ -198,7 +206,7 @@ export class Shards {
     }
   }
 
-  #apply({ node, index, command, atMs }: Applied): boolean {
+  #apply({ node, index, command, atMs }: AppliedFact): boolean {
     const id = this.#groupOf(node)?.id;
     if (id === undefined || index <= (this.#applied.get(id) ?? 0)) return false;
     this.#applied.set(id, index);

@@ -8,7 +8,7 @@ export const TOTAL = 1200;
 export const ACCOUNTS: readonly string[] = Array.from({ length: SHARDS }, (_, shard) => keyOf(shard, 7));
 
 /** The opening balance of each account. */
-export const OPENING = TOTAL / ACCOUNTS.length;
+export const OPENING_BALANCE = TOTAL / ACCOUNTS.length;
 
 /** Parses an account's value. */
 export function amountOf(value: string): number {

@@ -1,20 +1,25 @@
 import { SHARDKV_CONTRACT } from '@lockstep/api';
 import type { NodeId, ShardKvImplementation } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
-import { anotherContract, inspector, noFunction, RaftBelow } from '@lockstep/test-harness/services';
+import {
+  anotherContract,
+  inspector,
+  missingFunctionError,
+  ObservedRaft,
+} from '@lockstep/test-harness/services';
 import { Client } from './client.ts';
 import { STORE_SCOPE } from './scopes.ts';
-import type { ShardSeen } from './seen.ts';
+import type { ShardObservation } from './seen.ts';
 import { topologyOf } from './settings.ts';
 import type { ShardSettings, Topology } from './settings.ts';
 
 /** The lab's handle on one boot of a controller server or a group server. */
 export class Server {
   readonly role = 'server';
-  readonly below: RaftBelow;
+  readonly below: ObservedRaft;
   readonly #inspect: () => void;
 
-  constructor(below: RaftBelow, inspect: () => void) {
+  constructor(below: ObservedRaft, inspect: () => void) {
     this.below = below;
     this.#inspect = inspect;
   }
@@ -30,7 +35,7 @@ export class Server {
 export type Driver = Server | Client;
 
 /** Starts the implementation on one machine. A server counts as booting until its promise resolves. */
-export function boot(context: BootContext<ShardSeen>): Driver | Promise<Driver> {
+export function boot(context: BootContext<ShardObservation>): Driver | Promise<Driver> {
   const implementation = readImplementation(context.exports);
   const topology = topologyOf(context.servers, context.settings as ShardSettings);
   return context.role === 'client'
@@ -39,7 +44,7 @@ export function boot(context: BootContext<ShardSeen>): Driver | Promise<Driver> 
 }
 
 async function bootServer(
-  context: BootContext<ShardSeen>,
+  context: BootContext<ShardObservation>,
   { controller, server }: ShardKvImplementation,
   { controllers, otherControllers, groups }: Topology,
 ): Promise<Driver> {
@@ -51,7 +56,7 @@ async function bootServer(
   const group = groups.find(({ servers }) => servers.includes(host.id));
   const controllerOf = otherControllers.includes(host.id) ? otherControllers : controllers;
   const peers = others(group?.servers ?? controllerOf);
-  const below = new RaftBelow(context, peers);
+  const below = new ObservedRaft(context, peers);
   const deps = { raft: below.start };
   const made = await (group === undefined
     ? controller(scope, peers, deps, options)
@@ -68,7 +73,7 @@ function readImplementation(exports: Readonly<Record<string, unknown>>): ShardKv
   const made = (typeof given === 'object' && given !== null ? given : {}) as Partial<ShardKvImplementation>;
   for (const name of ['controller', 'administrator', 'server', 'clerk'] as const) {
     if (typeof made[name] !== 'function') {
-      throw noFunction('shardkv.ts', name);
+      throw missingFunctionError('shardkv.ts', name);
     }
   }
   return made as ShardKvImplementation;

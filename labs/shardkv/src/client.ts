@@ -7,22 +7,22 @@ import { ClientMachine, Recorder } from '@lockstep/test-harness/services';
 import { describe, RecordedAdministrator } from './recorded-administrator.ts';
 import { RecordedShardClerk } from './recorded-shard-clerk.ts';
 import { STORE_SCOPE } from './scopes.ts';
-import type { Administration, Asked, ShardSeen, Told } from './seen.ts';
+import type { AdminRequest, ControllerCalled, ShardObservation, ControllerReturned } from './seen.ts';
 
 /** One boot of a client or administrator machine. It records every operation. */
 export class Client extends ClientMachine {
-  readonly #context: BootContext<ShardSeen>;
+  readonly #context: BootContext<ShardObservation>;
   readonly #implementation: ShardKvImplementation;
   readonly #controllers: readonly NodeId[];
   readonly #scope: Host;
   readonly #recorder: Recorder<TransactionsInput, TransactionsOutput>;
   /** The administrators' pending operations, by id. */
-  readonly #administrations = new Map<string, Administration>();
+  readonly #administrations = new Map<string, AdminRequest>();
   #made = 0;
 
   /** @param controllers the controller servers that this machine uses by default. */
   constructor(
-    context: BootContext<ShardSeen>,
+    context: BootContext<ShardObservation>,
     implementation: ShardKvImplementation,
     controllers: readonly NodeId[],
   ) {
@@ -65,7 +65,7 @@ export class Client extends ClientMachine {
   /** Creates another administrator on this machine. */
   makeAdministrator(controllers: readonly NodeId[] = this.#controllers): RecordedAdministrator {
     const administrator = this.#implementation.administrator(this.#scope, [...controllers]);
-    const observe = (seen: Asked | Told): void => {
+    const observe = (seen: ControllerCalled | ControllerReturned): void => {
       if (seen.kind === 'asked') this.#administrations.set(seen.id, seen.input);
       else this.#administrations.delete(seen.id);
       this.#context.observe(seen);

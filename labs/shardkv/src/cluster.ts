@@ -6,10 +6,10 @@ import type {
   Begun as BegunOn,
   ClerkOptions,
   Milestone,
-  RaftBelow,
+  ObservedRaft,
   Task as TaskOf,
 } from '@lockstep/test-harness/services';
-import type { ScriptWorld, Undone } from '@lockstep/test-harness/suite';
+import type { ScriptWorld, PendingWork } from '@lockstep/test-harness/suite';
 import { configurationsIn } from './configurations.ts';
 import { Server } from './boot.ts';
 import type { Driver } from './boot.ts';
@@ -26,7 +26,7 @@ import { broken, say } from './words.ts';
 export type Task = TaskOf<Client>;
 
 /** A task that has started on a client machine. */
-export type Begun = BegunOn<Client>;
+export type StartedTask = BegunOn<Client>;
 
 /**
  * Lets a test's script drive the controller, groups, clients and administrators. The judges check safety; this class
@@ -98,11 +98,15 @@ export class Cluster extends StoreCluster<Driver, Client> {
   }
 
   /** True if a task has ended, or its machine has crashed. */
-  isOver(task: Begun): boolean {
+  isOver(task: StartedTask): boolean {
     return this.tasks.isOver(task);
   }
 
-  ended(tasks: readonly Begun[], why?: string | Sentence, withinMs: number = N.SETTLE_MS): Promise<void> {
+  ended(
+    tasks: readonly StartedTask[],
+    why?: string | Sentence,
+    withinMs: number = N.SETTLE_MS,
+  ): Promise<void> {
     return this.tasks.ended(tasks, Math.max(withinMs, this.#leastWaitMs), why);
   }
 
@@ -242,7 +246,7 @@ export class Cluster extends StoreCluster<Driver, Client> {
   }
 
   /** Locks and small shards don't show from outside. A script finds those with a read after the quiet period. */
-  protected override undone(present: readonly NodeId[]): Undone | undefined {
+  protected override undone(present: readonly NodeId[]): PendingWork | undefined {
     const { quietLogLimit, largeValues } = this;
     for (const all of this.#raftGroups) {
       const servers = all.filter((server) => present.includes(server));
@@ -273,7 +277,7 @@ export class Cluster extends StoreCluster<Driver, Client> {
 
   // Leaders.
 
-  below(node: NodeId): RaftBelow | undefined {
+  below(node: NodeId): ObservedRaft | undefined {
     const driver = this.world.driver(node);
     return driver instanceof Server ? driver.below : undefined;
   }

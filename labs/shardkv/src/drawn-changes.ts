@@ -5,7 +5,7 @@ import type { Task } from './cluster.ts';
 import type { RecordedAdministrator } from './recorded-administrator.ts';
 
 /** The groups that one administrator manages. Other administrators don't touch them. */
-export interface Charge {
+export interface ManagedGroups {
   readonly groups: readonly GroupId[];
   readonly serversOf: (groups: readonly GroupId[]) => Record<string, readonly NodeId[]>;
   /** True if the first group must never leave. */
@@ -18,7 +18,7 @@ export interface Charge {
  * Changes the configuration until the machine is stopped, pausing up to `restMs` between changes. At the end, all of
  * the administrator's groups join.
  */
-export function drawnChanges(charge: Charge, seed: number, restMs: number): Task {
+export function drawnChanges(charge: ManagedGroups, seed: number, restMs: number): Task {
   return async (machine) => {
     const changes = new Changes(machine.makeAdministrator(), charge, new Lcg(seed));
     await changes.begin();
@@ -29,13 +29,13 @@ export function drawnChanges(charge: Charge, seed: number, restMs: number): Task
 
 class Changes {
   readonly #administrator: RecordedAdministrator;
-  readonly #charge: Charge;
+  readonly #charge: ManagedGroups;
   readonly #random: Lcg;
   readonly #joined = new Set<GroupId>();
   /** The highest configuration number that this administrator has seen. */
   #latest = 0;
 
-  constructor(administrator: RecordedAdministrator, charge: Charge, random: Lcg) {
+  constructor(administrator: RecordedAdministrator, charge: ManagedGroups, random: Lcg) {
     this.#administrator = administrator;
     this.#charge = charge;
     this.#random = random;

@@ -1,6 +1,6 @@
 import type { KvEntry, ShardWrite } from '@lockstep/api';
 import { Lcg, mixedOperation } from '@lockstep/test-harness/services';
-import type { Begun, Cluster, Task } from './cluster.ts';
+import type { StartedTask, Cluster, Task } from './cluster.ts';
 import type { RecordedShardClerk } from './recorded-shard-clerk.ts';
 
 /** Options for a load that runs until it's stopped. */
@@ -21,8 +21,8 @@ export async function beginDrawnTransactions(
   cluster: Cluster,
   seeds: readonly number[],
   load: DrawnTransactions,
-): Promise<Begun[]> {
-  const begun: Begun[] = [];
+): Promise<StartedTask[]> {
+  const begun: StartedTask[] = [];
   for (const [place, client] of cluster.clients.entries())
     begun.push(await cluster.begin(client, 'transactions', task(cluster, seeds[place] ?? place, load)));
   return begun;

@@ -1,7 +1,7 @@
 import { labrpc } from '@lockstep/test-harness/faults';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from './cluster.ts';
-import { onPaper } from './on-paper.ts';
+import { placeholderGroups } from './placeholder-groups.ts';
 
 /** A single controller server. The groups exist only as names. */
 const ALONE = { groups: 0, isForgetful: true };
@@ -31,9 +31,9 @@ const joins = defineTest<Cluster>({
   settings: ALONE,
   run: (cluster) =>
     cluster.administer('two joins', async (one) => {
-      await one.join(onPaper(1));
+      await one.join(placeholderGroups(1));
       await one.query();
-      await one.join(onPaper(2));
+      await one.join(placeholderGroups(2));
       await one.query();
       await one.query(1);
     }),

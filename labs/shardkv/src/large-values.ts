@@ -1,5 +1,5 @@
 import type { NodeId, ShardConfiguration } from '@lockstep/api';
-import type { Undone } from '@lockstep/test-harness/suite';
+import type { PendingWork } from '@lockstep/test-harness/suite';
 import type { Cluster } from './cluster.ts';
 import type { Group } from './settings.ts';
 import { say } from './words.ts';
@@ -21,7 +21,7 @@ export function misplacedValue(
   cluster: Cluster,
   present: readonly NodeId[],
   { shards, bytes, configuration }: LargeValues,
-): Undone | undefined {
+): PendingWork | undefined {
   const stored = (server: NodeId): number => Math.floor(cluster.world.diskBytes(server) / bytes);
   const ownedBy = ({ id }: Group): number[] => shards.filter((shard) => configuration.shards[shard] === id);
   const groups = cluster.groups.map(({ id, servers }) => ({

@@ -2,7 +2,7 @@ import { SHARDS } from '@lockstep/api';
 import type { GroupId, NodeId, ShardAdministrator, ShardConfiguration } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { refused, TRACE } from '@lockstep/test-harness/services';
-import type { Administered, Administration, Asked, Told } from './seen.ts';
+import type { AdminResult, AdminRequest, ControllerCalled, ControllerReturned } from './seen.ts';
 import { say } from './words.ts';
 
 /** Wraps an implementation's administrator to validate and record its answers. */
@@ -10,7 +10,7 @@ export class RecordedAdministrator implements ShardAdministrator {
   readonly #administrator: ShardAdministrator;
   readonly #name: string;
   readonly #controller: NodeId;
-  readonly #observe: (seen: Asked | Told) => void;
+  readonly #observe: (seen: ControllerCalled | ControllerReturned) => void;
   #operations = 0;
 
   /** @param name unique among all administrators. */
@@ -18,7 +18,7 @@ export class RecordedAdministrator implements ShardAdministrator {
     administrator: ShardAdministrator,
     name: string,
     controller: NodeId,
-    observe: (seen: Asked | Told) => void,
+    observe: (seen: ControllerCalled | ControllerReturned) => void,
   ) {
     this.#administrator = administrator;
     this.#name = name;
@@ -49,8 +49,8 @@ export class RecordedAdministrator implements ShardAdministrator {
     return this.#record(input, async () => readConfiguration(await this.#administrator.query(number)));
   }
 
-  async #record<Output extends Administered>(
-    input: Administration,
+  async #record<Output extends AdminResult>(
+    input: AdminRequest,
     ask: () => Promise<Output>,
   ): Promise<Output> {
     const id = `${this.#name}.${++this.#operations}`;
@@ -70,7 +70,7 @@ export class RecordedAdministrator implements ShardAdministrator {
 }
 
 /** Returns an operation as a report shows it. */
-export function describe(input: Administration): string {
+export function describe(input: AdminRequest): string {
   switch (input.op) {
     case 'join':
       return `join(${Object.keys(input.groups).join(' ')})`;
@@ -83,7 +83,7 @@ export function describe(input: Administration): string {
   }
 }
 
-function show(output: Administered): Sentence {
+function show(output: AdminResult): Sentence {
   return typeof output === 'number'
     ? say('configuration', { number: output })
     : say('configuration with its shards', { number: output.number, shards: output.shards });

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { textOf } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from './cluster.ts';
+import type { StartedTask, Cluster } from './cluster.ts';
 import { ALL_SHARDS, keyOf } from './keys.ts';
 import { QUIET_MS, SETTLE_MS } from './numbers.ts';
 import { broken } from './words.ts';
@@ -33,14 +33,14 @@ export async function expectServed(
   cluster: Cluster,
   served: readonly number[],
   { why, client = cluster.client(0), withinMs = SETTLE_MS, controllers }: Expectation,
-): Promise<readonly Begun[]> {
-  const ask = (shard: number): Promise<Begun> =>
+): Promise<readonly StartedTask[]> {
+  const ask = (shard: number): Promise<StartedTask> =>
     cluster.begin(client, `a look at shard ${shard}`, async (machine) => {
       await machine.makeClerk(controllers).get(keyOf(shard));
     });
-  const open: Begun[] = [];
+  const open: StartedTask[] = [];
   for (const shard of othersThan(served)) open.push(await ask(shard));
-  const answered: Begun[] = [];
+  const answered: StartedTask[] = [];
   for (const shard of served) answered.push(await ask(shard));
   await cluster.ended(answered, why, withinMs);
   if (open.length > 0) await cluster.sleep(QUIET_MS);

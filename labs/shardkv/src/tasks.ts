@@ -1,7 +1,7 @@
 import type { KvClerk, ShardClerk } from '@lockstep/api';
 import { Lcg, mixedLoad, mixedOperation } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster, Task } from './cluster.ts';
+import type { StartedTask, Cluster, Task } from './cluster.ts';
 import { ONE_OF_EACH } from './keys.ts';
 
 /** Reads keys concurrently, so that the judges can check the values against the history. */
@@ -87,8 +87,8 @@ export async function beginLoads(
   cluster: Cluster,
   seeds: readonly number[],
   { keys = ONE_OF_EACH, restMs = 40, width = 1, hasReaders = false, visits = 0 }: LoadOptions = {},
-): Promise<Begun[]> {
-  const begun: Begun[] = [];
+): Promise<StartedTask[]> {
+  const begun: StartedTask[] = [];
   for (const [place, client] of cluster.clients.entries()) {
     const seed = seeds[place] ?? place;
     const stay: Task = async (machine) => {
@@ -103,7 +103,7 @@ export async function beginLoads(
 }
 
 /** Keeps a clerk for a later task on the same machine. */
-export class Kept {
+export class ClerkCache {
   #clerk: ShardClerk | undefined;
 
   of(machine: { makeClerk(): ShardClerk }): KvClerk & ShardClerk {

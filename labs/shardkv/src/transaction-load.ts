@@ -1,8 +1,8 @@
 import type { ShardWrite } from '@lockstep/api';
 import { Lcg } from '@lockstep/test-harness/services';
-import { ACCOUNTS, amountOf, OPENING } from './accounts.ts';
+import { ACCOUNTS, amountOf, OPENING_BALANCE } from './accounts.ts';
 import type { Client } from './client.ts';
-import type { Begun, Cluster, Task } from './cluster.ts';
+import type { StartedTask, Cluster, Task } from './cluster.ts';
 import type { RecordedShardClerk } from './recorded-shard-clerk.ts';
 
 /** Options for a load that runs until it's stopped. */
@@ -70,8 +70,8 @@ export async function beginTransactions(
   cluster: Cluster,
   seeds: readonly number[],
   load: TransactionLoad,
-): Promise<Begun[]> {
-  const begun: Begun[] = [];
+): Promise<StartedTask[]> {
+  const begun: StartedTask[] = [];
   for (const [place, client] of cluster.clients.entries()) {
     begun.push(
       await cluster.begin(client, 'transactions', transactionLoad(cluster, seeds[place] ?? place, load)),
@@ -82,7 +82,7 @@ export async function beginTransactions(
 
 /** Opens the accounts of the bank tests in one transaction. */
 export const openAccounts: Task = async (machine) => {
-  const value = `${OPENING}`;
+  const value = `${OPENING_BALANCE}`;
   await machine.makeClerk().transact(
     [],
     ACCOUNTS.map((key) => ({ key, value })),

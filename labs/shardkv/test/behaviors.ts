@@ -12,10 +12,10 @@ import {
   restoredSnapshots,
 } from '../../../test-harness/test/host-behaviors.ts';
 import { configurationsIn } from '../src/configurations.ts';
-import type { ShardSeen } from '../src/seen.ts';
+import type { ShardObservation } from '../src/seen.ts';
 import { topologyOf } from '../src/settings.ts';
 
-type Run = CountedRun<ShardSeen>;
+type Run = CountedRun<ShardObservation>;
 
 /** A period in a group's life, such as one phase of a move. `node` is one of its servers. */
 interface Phase {
@@ -230,7 +230,7 @@ const changes = (run: Run) =>
   );
 const groupsOf = ({ servers, settings }: Run) => topologyOf(servers, settings).groups;
 
-const behaviors: Behaviors<ShardSeen> = {
+const behaviors: Behaviors<ShardObservation> = {
   ...HOST_BEHAVIORS,
   ...Object.fromEntries([...inEachPhase, ...pairs]),
   'A group has one server.': (run) => groupsOf(run)[0]?.servers.length === 1,

@@ -3,7 +3,7 @@ import type { Fact, FailedRun } from '@lockstep/test-harness/explain';
 import { describe, expect, it } from 'vitest';
 import { ShardRun } from '../explain/configurations.ts';
 import { stuckMove } from '../explain/stuck-move.ts';
-import type { ShardSeen } from '../src/seen.ts';
+import type { ShardObservation } from '../src/seen.ts';
 
 /** Group 1 starts with all shards. Group 2 gets shards 1 and 2, and then group 3 gets shard 2. */
 const [FIRST, SECOND, THIRD] = [[], [1, 2, 2], [1, 2, 3]].map((owners, i): ShardConfiguration => ({
@@ -25,8 +25,12 @@ function holdUp(id: number, ...logs: unknown[][]): string | undefined {
   const entries = logs.flatMap((log, group) =>
     log.map((command, i) => ({ kind: 'applied', ...stamp, node: `g${group + 1}a`, index: i + 1, command })),
   );
-  const facts = [...replies, ...entries] as Fact<ShardSeen>[];
-  const store = new ShardRun({ facts, servers: ['n1'], settings: {} } as unknown as FailedRun<ShardSeen>);
+  const facts = [...replies, ...entries] as Fact<ShardObservation>[];
+  const store = new ShardRun({
+    facts,
+    servers: ['n1'],
+    settings: {},
+  } as unknown as FailedRun<ShardObservation>);
   const group = store.groupNumbered(id);
   const stuck = group && stuckMove(store, group);
   return stuck && `group ${stuck.group.id} waits for the move of shard ${stuck.move.shard}`;

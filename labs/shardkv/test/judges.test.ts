@@ -2,12 +2,12 @@ import { NO_GROUP, SHARDS } from '@lockstep/api';
 import type { ShardConfiguration } from '@lockstep/api';
 import type { Moment, Violation } from '@lockstep/test-harness/suite';
 import { describe, expect, it } from 'vitest';
-import { complaintAbout } from '../judges/assignment.ts';
+import { describeInvalidChange } from '../judges/assignment.ts';
 import { conservation } from '../judges/conservation.ts';
 import { configurations } from '../judges/configurations.ts';
 import { majorities } from '../judges/majorities.ts';
 import { ACCOUNTS, TOTAL } from '../src/accounts.ts';
-import type { Administered, Administration, ShardSeen } from '../src/seen.ts';
+import type { AdminResult, AdminRequest, ShardObservation } from '../src/seen.ts';
 
 /** A configuration in which the groups own what is said, in order: `owners(4, 'aaa')`. */
 function configuration(number: number, shards: readonly number[]): ShardConfiguration {
@@ -24,7 +24,7 @@ const EMPTY = configuration(
   0,
   Array.from({ length: SHARDS }, () => NO_GROUP),
 );
-const join = (...ids: readonly number[]): Extract<Administration, { op: 'join' }> => ({
+const join = (...ids: readonly number[]): Extract<AdminRequest, { op: 'join' }> => ({
   op: 'join',
   groups: Object.fromEntries(ids.map((id) => [`${id}`, [`g${id}`]])),
 });
@@ -33,19 +33,19 @@ describe('the next configuration', () => {
   it('may be any that is balanced and moves no more than it has to', () => {
     const two = configuration(1, owned(6, 6));
     const three = configuration(2, [1, 1, 1, 1, 3, 3, 2, 2, 2, 2, 3, 3]);
-    expect(complaintAbout(EMPTY, two, join(1, 2))).toBeUndefined();
-    expect(complaintAbout(two, three, join(3))).toBeUndefined();
+    expect(describeInvalidChange(EMPTY, two, join(1, 2))).toBeUndefined();
+    expect(describeInvalidChange(two, three, join(3))).toBeUndefined();
   });
 
   it('is refused when two groups differ by two shards', () => {
     const uneven = configuration(1, owned(7, 5));
-    expect(String(complaintAbout(EMPTY, uneven, join(1, 2)))).toContain('one with 5');
+    expect(String(describeInvalidChange(EMPTY, uneven, join(1, 2)))).toContain('one with 5');
   });
 
   it('is refused when a shard moves between groups that stay', () => {
     const before = configuration(1, owned(6, 6));
     const swapped = configuration(2, [2, 1, 1, 1, 3, 3, 1, 2, 2, 2, 3, 3]);
-    expect(String(complaintAbout(before, swapped, join(3)))).toContain(
+    expect(String(describeInvalidChange(before, swapped, join(3)))).toContain(
       'moves 6 shards, although 4 would be enough',
     );
   });
@@ -53,42 +53,44 @@ describe('the next configuration', () => {
   it('lets those keep the remainder that have the most', () => {
     const before = configuration(1, owned(3, 3, 2, 2, 2));
     const without = configuration(2, [1, 1, 1, 2, 2, 2, 3, 3, 4, 4, 3, 4]);
-    expect(complaintAbout(before, without, { op: 'leave', groups: [5] })).toBeUndefined();
+    expect(describeInvalidChange(before, without, { op: 'leave', groups: [5] })).toBeUndefined();
   });
 
   it('balances what moves by hand have made uneven, with as few transfers as that takes', () => {
     const uneven = configuration(5, owned(11, 1));
     const even = configuration(6, [1, 1, 1, 1, 3, 3, 3, 3, 2, 2, 2, 2]);
-    expect(complaintAbout(uneven, even, join(3))).toBeUndefined();
+    expect(describeInvalidChange(uneven, even, join(3))).toBeUndefined();
   });
 
   it('assigns nothing when the last group leaves', () => {
     const before = configuration(1, owned(12));
     const leave = { op: 'leave', groups: [1] } as const;
-    expect(complaintAbout(before, { ...EMPTY, number: 2 }, leave)).toBeUndefined();
-    expect(String(complaintAbout(before, { ...before, number: 2, groups: {} }, leave))).toContain(
+    expect(describeInvalidChange(before, { ...EMPTY, number: 2 }, leave)).toBeUndefined();
+    expect(String(describeInvalidChange(before, { ...before, number: 2, groups: {} }, leave))).toContain(
       "doesn't exist",
     );
   });
 
   it('lists the groups that there are, with the servers that they joined with', () => {
     const wrong = { ...configuration(1, owned(12)), groups: { '1': ['g1', 'g2'] } };
-    expect(String(complaintAbout(EMPTY, wrong, join(1)))).toContain('but that group joined with g1');
-    expect(String(complaintAbout(EMPTY, { ...wrong, groups: {} }, join(1)))).toContain('is missing group 1');
+    expect(String(describeInvalidChange(EMPTY, wrong, join(1)))).toContain('but that group joined with g1');
+    expect(String(describeInvalidChange(EMPTY, { ...wrong, groups: {} }, join(1)))).toContain(
+      'is missing group 1',
+    );
   });
 
   it('moves one shard by hand, and no other', () => {
     const before = configuration(1, owned(6, 6));
     const move = { op: 'move', shard: 0, group: 2 } as const;
     const [, ...rest] = before.shards;
-    expect(complaintAbout(before, configuration(2, [2, ...rest]), move)).toBeUndefined();
-    expect(String(complaintAbout(before, configuration(2, [2, 2, ...rest.slice(1)]), move))).toContain(
+    expect(describeInvalidChange(before, configuration(2, [2, ...rest]), move)).toBeUndefined();
+    expect(String(describeInvalidChange(before, configuration(2, [2, 2, ...rest.slice(1)]), move))).toContain(
       'shard 1',
     );
   });
 });
 
-type Row = readonly [id: string, what: Administration | Administered];
+type Row = readonly [id: string, what: AdminRequest | AdminResult];
 
 /** The judge's verdict on these questions and answers, in their order; a controller is asked by `asked`. */
 function verdictOf(...rows: readonly Row[]): string | undefined {
@@ -97,7 +99,7 @@ function verdictOf(...rows: readonly Row[]): string | undefined {
   let first: Violation | undefined;
   for (const [id, what] of rows) {
     const common = { text: '', id, controller: 'n1' };
-    const seen: ShardSeen =
+    const seen: ShardObservation =
       typeof what === 'object' && 'op' in what
         ? { ...common, kind: 'asked', input: what }
         : { ...common, kind: 'told', output: what };
@@ -107,7 +109,7 @@ function verdictOf(...rows: readonly Row[]): string | undefined {
 }
 
 describe('configurations', () => {
-  const query: Administration = { op: 'query' };
+  const query: AdminRequest = { op: 'query' };
   const one = configuration(1, owned(12));
   const two = configuration(2, owned(6, 6));
 
@@ -259,18 +261,18 @@ describe('conservation', () => {
 
 describe('what took effect', () => {
   const group = ['g1a', 'g1b', 'g1c'];
-  const joined: ShardSeen[] = [
+  const joined: ShardObservation[] = [
     { kind: 'asked', text: '', id: 'j', controller: 'n1', input: { op: 'join', groups: { 1: group } } },
     { kind: 'told', text: 'join(1) gives configuration 1', id: 'j', controller: 'n1', output: 1 },
   ];
   const put = { op: 'put', key: 'k', value: 'v' } as const;
-  const written: ShardSeen[] = [
+  const written: ShardObservation[] = [
     { kind: 'called', text: '', id: 'w', client: 'c', input: put },
     { kind: 'returned', text: 'put(k, v) gives version 1', id: 'w', output: 1 },
   ];
 
   /** The judge's verdict when the node has heard of these servers. */
-  function verdictOf(seen: readonly ShardSeen[], heard: readonly string[]): string | undefined {
+  function verdictOf(seen: readonly ShardObservation[], heard: readonly string[]): string | undefined {
     const mark = (node: string) => ({ node, count: 1 });
     const hasHeard = (_: string, server: string): boolean => heard.includes(server);
     const causality = { mark, bootOf: mark, hasHeard, hasStored: () => true };

@@ -2,7 +2,7 @@ import type { Host, NodeId, Timer } from '@lockstep/api';
 import { every, HEARTBEAT_MS, replyOf } from '@lockstep/raft';
 
 /** A request that a candidate sends to all other servers, and retries until each one replies. */
-export class Inquiry<Reply> {
+export class BroadcastRequest<Reply> {
   readonly #ask: (peer: NodeId) => Promise<Reply>;
   readonly #answered: (peer: NodeId, reply: Reply) => void;
   /** The servers that haven't replied yet. */

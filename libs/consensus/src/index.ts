@@ -13,5 +13,5 @@ export type { Command, Place, Snapshot } from './place.ts';
 // Building blocks for elections.
 export { majorityOf, replyOf, withTimers, type LogFactory } from '@lockstep/raft';
 export { Poll, type PreVoteReply } from '@lockstep/raft';
-export { Inquiry } from './calls.ts';
+export { BroadcastRequest } from './calls.ts';
 export { QUESTION_TIMEOUT_MS, REPAIR_TIMEOUT_MS } from './timing.ts';

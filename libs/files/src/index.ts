@@ -11,5 +11,5 @@ export { openForReading } from './open.ts';
 export { checkOutput, checkOutputFolder, RefusedOutput, type OutputRules } from './output.ts';
 export { closeToOthers } from './permissions.ts';
 export { isSameFile, isStream, placeOf } from './place.ts';
-export { hasMark, PastLimit, readLimited, readStart, type SizeLimit } from './read.ts';
+export { hasMark, SizeLimitError, readLimited, readStart, type SizeLimit } from './read.ts';
 export { ignoreInGit, isTemporaryName, type WriteOptions } from './temporary.ts';

@@ -10,19 +10,19 @@ export interface SizeLimit {
 }
 
 /** A file, or a part of one, is past its limit. The message is a sentence for the user. */
-export class PastLimit extends Error {
-  override readonly name = 'PastLimit';
+export class SizeLimitError extends Error {
+  override readonly name = 'SizeLimitError';
 }
 
 const PIECE_BYTES = 65_536;
 
-/** Reads a whole file, or throws {@link PastLimit} before it has taken more memory than the limit. */
+/** Reads a whole file, or throws {@link SizeLimitError} before it has taken more memory than the limit. */
 export function readLimited(path: string, limit: SizeLimit): Buffer {
   const maxBytes = limit.mib * 2 ** 20;
   const refusal = `${path} is larger than ${limit.mib} MiB, the limit for ${limit.of}.`;
   using file = openForReading(path);
   const stats = fstatSync(file.fd);
-  if (stats.size > maxBytes) throw new PastLimit(refusal);
+  if (stats.size > maxBytes) throw new SizeLimitError(refusal);
   if (stats.isFile() && stats.size > 0) return readFileSync(file.fd);
   // A pipe or a device has no size, and may never end.
   const buffer = Buffer.allocUnsafe(PIECE_BYTES);
@@ -30,7 +30,7 @@ export function readLimited(path: string, limit: SizeLimit): Buffer {
   let total = 0;
   for (let length = readSync(file.fd, buffer); length > 0; length = readSync(file.fd, buffer)) {
     total += length;
-    if (total > maxBytes) throw new PastLimit(refusal);
+    if (total > maxBytes) throw new SizeLimitError(refusal);
     pieces.push(Buffer.from(buffer.subarray(0, length)));
   }
   return Buffer.concat(pieces);

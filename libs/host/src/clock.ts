@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import type { Clock, Timer } from '@lockstep/api';
-import type { Life } from './life.ts';
+import type { BootLifetime } from './boot-lifetime.ts';
 import { ignore } from './promises.ts';
 import { TimerHeap } from './timer-heap.ts';
 
@@ -18,7 +18,7 @@ const PAUSED_MS = 50;
  * timer is a separate event, so its microtasks finish before the next timer fires.
  */
 export class ProcessClock implements Clock {
-  readonly #life: Life;
+  readonly #life: BootLifetime;
   readonly #timers = new TimerHeap<PendingTimer>();
   #sequence = 0;
   #wakeUp: { readonly dueMs: number; cancel(): void } | undefined;
@@ -26,7 +26,7 @@ export class ProcessClock implements Clock {
   #caughtUpAtMs = -Infinity;
   #stoppedAtMs: number | undefined;
 
-  constructor(life: Life) {
+  constructor(life: BootLifetime) {
     this.#life = life;
   }
 

@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream';
 import type { Logger, NodeId } from '@lockstep/api';
-import type { Life } from './life.ts';
+import type { BootLifetime } from './boot-lifetime.ts';
 import { ignore } from './promises.ts';
 
 /** How many bytes may queue up for a slow reader. Further lines are dropped and counted. */
@@ -52,7 +52,7 @@ export class LogLines {
   }
 
   /** The logger of one scope. */
-  scope(scope: string, life: Life): Logger {
+  scope(scope: string, life: BootLifetime): Logger {
     const at =
       (level: Level) =>
       (message: string, data?: unknown): void => {

@@ -1,7 +1,7 @@
 import type { Client, Clock, Host, NodeId, Random } from '@lockstep/api';
 import { makeDisk } from './disk/scope-disk.ts';
 import type { Storage } from './disk/storage.ts';
-import type { Life } from './life.ts';
+import type { BootLifetime } from './boot-lifetime.ts';
 import type { LogLines } from './log-lines.ts';
 import { makeClient, type CallParts } from './rpc/calls.ts';
 import type { Services } from './rpc/services.ts';
@@ -45,7 +45,7 @@ export function makeScope(node: NodeParts, scope: string): Host {
 }
 
 /** Exposes only the clock's public methods. */
-function makeClock(clock: Clock, life: Life): Clock {
+function makeClock(clock: Clock, life: BootLifetime): Clock {
   const after: Clock['after'] = (ms, run) => {
     if (typeof run !== 'function') return clock.after(ms, run);
     return clock.after(ms, () => {

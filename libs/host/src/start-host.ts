@@ -4,7 +4,7 @@ import { ProcessClock } from './clock.ts';
 import { openDirectory } from './disk/files.ts';
 import { lockDirectory } from './disk/lock.ts';
 import { Storage } from './disk/storage.ts';
-import { Life } from './life.ts';
+import { BootLifetime } from './boot-lifetime.ts';
 import { DEFAULT_LIMITS } from './limits.ts';
 import type { HostLimits } from './limits.ts';
 import { LogLines } from './log-lines.ts';
@@ -36,7 +36,7 @@ import { makeScope } from './scope.ts';
 export async function startHost(options: HostOptions): Promise<RunningHost> {
   checkOptions(options);
   const limits = { ...DEFAULT_LIMITS, ...options.limits };
-  const life = new Life();
+  const life = new BootLifetime();
   const clock = new ProcessClock(life);
   const log = new LogLines(options.log ?? process.stderr, options.id, () => clock.now());
   const ownLog = log.scope('', life);
@@ -85,7 +85,7 @@ export async function startHost(options: HostOptions): Promise<RunningHost> {
       host: makeScope(node, ''),
       address,
       openPart: () => {
-        const part = new Life(life);
+        const part = new BootLifetime(life);
         return { host: makeScope({ ...node, life: part }, ''), end: () => part.end() };
       },
       close: () => (closing ??= close()),

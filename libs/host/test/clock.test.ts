@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ProcessClock } from '../src/clock.ts';
-import { Life } from '../src/life.ts';
+import { BootLifetime } from '../src/boot-lifetime.ts';
 import { TimerHeap } from '../src/timer-heap.ts';
 
 describe('the timer heap', () => {
@@ -46,7 +46,7 @@ describe('the timer heap', () => {
 
 describe('the clock of a process', () => {
   let clock: ProcessClock;
-  beforeEach(() => (clock = new ProcessClock(new Life())));
+  beforeEach(() => (clock = new ProcessClock(new BootLifetime())));
   afterEach(() => clock.stop());
 
   it('runs timers in order of their due times, even if it wakes up late', async () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeEnding } from '../src/index.ts';
+import { describeProcessExit } from '../src/index.ts';
 
 const NODE = '\n\nNode.js v20.20.2\n';
 
@@ -17,5 +17,5 @@ it.each([
   ['its last words', `full\nno place left${NODE}`, 'it exited with status 1: no place left'],
   ['nothing', '', 'it exited with status 1'],
 ])('a process that ends with %s', (_, output, said) => {
-  expect(describeEnding({ status: 1, signal: null, output })).toBe(said);
+  expect(describeProcessExit({ status: 1, signal: null, output })).toBe(said);
 });

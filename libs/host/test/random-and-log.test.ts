@@ -1,7 +1,7 @@
 import { Writable } from 'node:stream';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Life } from '../src/life.ts';
+import { BootLifetime } from '../src/boot-lifetime.ts';
 import { LogLines } from '../src/log-lines.ts';
 import { makeRandom } from '../src/random.ts';
 import { LogSink } from './support/nodes.ts';
@@ -55,7 +55,7 @@ describe("a node's random numbers", () => {
 describe("a node's log", () => {
   it('has one JSON object per line, with the node, scope, level and both times', () => {
     const sink = new LogSink();
-    const life = new Life();
+    const life = new BootLifetime();
     const log = new LogLines(sink, 'n1', () => 12.34567);
     log.scope('raft', life).info('became leader', { term: 3 });
     log.scope('', life).debug('plain');
@@ -77,7 +77,7 @@ describe("a node's log", () => {
 
   it('accepts any value, and never throws', () => {
     const sink = new LogSink();
-    const log = new LogLines(sink, 'n1', () => 0).scope('', new Life());
+    const log = new LogLines(sink, 'n1', () => 0).scope('', new BootLifetime());
     const cyclic: Record<string, unknown> = {};
     cyclic['self'] = cyclic;
     const trap = {
@@ -122,7 +122,7 @@ describe("a node's log", () => {
         readMore = done;
       },
     });
-    const log = new LogLines(slow, 'n1', () => 0).scope('', new Life());
+    const log = new LogLines(slow, 'n1', () => 0).scope('', new BootLifetime());
     for (let n = 0; n < 100; n++) log.info('z'.repeat(20_000));
     expect(slow.writableLength).toBeLessThan(1_200_000);
     while (slow.writableLength > 0) readMore();
@@ -135,7 +135,7 @@ describe("a node's log", () => {
 
   it('survives a stream that fails', async () => {
     const broken = new Writable({ write: (_chunk, _encoding, done) => done(new Error('no reader')) });
-    const log = new LogLines(broken, 'n1', () => 0).scope('', new Life());
+    const log = new LogLines(broken, 'n1', () => 0).scope('', new BootLifetime());
     log.info('one');
     await new Promise((resolve) => setImmediate(resolve));
     log.info('two');

@@ -23,7 +23,7 @@ export interface Query {
 }
 
 /** The result of a {@link Query}. */
-export type Found =
+export type QueryResult =
   | { readonly kind: 'entries'; readonly entries: readonly KvEntry[] }
   | { readonly kind: 'too-long' }
   | { readonly kind: 'count'; readonly count: number };
@@ -44,7 +44,7 @@ export function applyBatch(store: Store, batch: Batch): WriteResult {
 }
 
 /** Answers a query from the current state. */
-export function answerQuery(store: Pick<Store, 'get'>, { op, keys }: Query): Found {
+export function answerQuery(store: Pick<Store, 'get'>, { op, keys }: Query): QueryResult {
   const entries = keys.map((key) => store.get(key));
   if (op === 'count') return { kind: 'count', count: entries.filter(({ value }) => value !== '').length };
   const length = entries.reduce((sum, { value }) => sum + value.length, 0);

@@ -2,7 +2,7 @@ import { OutcomeUnknown } from '@lockstep/api';
 import type { CallOptions, Client, Host, KvClerk, KvClerkFactory, KvEntry, NodeId } from '@lockstep/api';
 import { drawNonce, LeaderClient, SequenceNumbers, SWEEP } from '@lockstep/rsm';
 import type { NotLeader, Sweep, Write, WriteResult } from '@lockstep/rsm';
-import type { Batch, Found, Query } from './batch.ts';
+import type { Batch, QueryResult, Query } from './batch.ts';
 import type { Change, KvRpc, Outcome } from './messages.ts';
 
 /**
@@ -55,8 +55,8 @@ class Clerk implements KvClerk {
   }
 
   /** Reads several keys at one instant. It isn't in the lab's contract. */
-  query(query: Query): Promise<Found> {
-    return this.#ask<Found>((server, options) => server.query(query, options));
+  query(query: Query): Promise<QueryResult> {
+    return this.#ask<QueryResult>((server, options) => server.query(query, options));
   }
 
   /** Changes several keys atomically. It isn't in the lab's contract. */

@@ -1,6 +1,6 @@
 import type { KvEntry } from '@lockstep/api';
 import type { NotLeader, Sweep, Write, WriteResult } from '@lockstep/rsm';
-import type { Batch, Found, Query } from './batch.ts';
+import type { Batch, QueryResult, Query } from './batch.ts';
 
 /** The commands in the log. */
 export type Command = OpenSession | WriteInSession;
@@ -53,5 +53,5 @@ export interface KvRpc {
   submit(command: Command): Promise<Outcome | NotLeader>;
   get(args: { readonly key: string }): Promise<Read | NotLeader>;
   /** Not part of the lab. */
-  query(query: Query): Promise<Found | NotLeader>;
+  query(query: Query): Promise<QueryResult | NotLeader>;
 }

@@ -2,7 +2,7 @@ import type { Host, KvDeps, KvOptions, NodeId } from '@lockstep/api';
 import { notLeader, ReplicatedStateMachine } from '@lockstep/rsm';
 import type { NotLeader } from '@lockstep/rsm';
 import { answerQuery } from './batch.ts';
-import type { Found, Query } from './batch.ts';
+import type { QueryResult, Query } from './batch.ts';
 import { KvMachine } from './machine.ts';
 import type { Command, Outcome, Read } from './messages.ts';
 
@@ -10,7 +10,7 @@ import type { Command, Outcome, Read } from './messages.ts';
 export interface Replica {
   submit(command: Command): Promise<Outcome | NotLeader>;
   get(key: string): Promise<Read | NotLeader>;
-  query(query: Query): Promise<Found | NotLeader>;
+  query(query: Query): Promise<QueryResult | NotLeader>;
   /**
    * Returns a command's outcome if it's already known and final. Returns `undefined` if the command must be
    * submitted.

@@ -1,7 +1,7 @@
 import type { KvServerFactory } from '@lockstep/api';
 import { SingleFlight } from '@lockstep/rsm';
 import type { NotLeader } from '@lockstep/rsm';
-import type { Found, Query } from './batch.ts';
+import type { QueryResult, Query } from './batch.ts';
 import type { Command, KvRpc, Outcome, Read } from './messages.ts';
 import { makeReplica } from './replica.ts';
 import type { Replica } from './replica.ts';
@@ -34,7 +34,7 @@ class KvService implements KvRpc {
     return this.#replica.get(key);
   }
 
-  query(query: Query): Promise<Found | NotLeader> {
+  query(query: Query): Promise<QueryResult | NotLeader> {
     return this.#replica.query(query);
   }
 }

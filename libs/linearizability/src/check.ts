@@ -1,7 +1,7 @@
 import { partitionsOf } from './history.ts';
 import { Budget, type Limit, type LimitReached } from './limit.ts';
 import type { Model, Operation } from './model.ts';
-import { judgeInTurns } from './turns.ts';
+import { judgeRoundRobin } from './round-robin.ts';
 
 /** The options of `check`. */
 export interface CheckOptions {
@@ -49,7 +49,7 @@ export function check<State, Input, Output>(
   let decidedFast = 0;
   let reached: LimitReached | undefined;
   const cost = (): CheckCost => ({ partitions: partitions.length, decidedFast, steps: budget.steps });
-  for (const { partition, judgement, isFast } of judgeInTurns(model, partitions, budget, options)) {
+  for (const { partition, judgement, isFast } of judgeRoundRobin(model, partitions, budget, options)) {
     if (isFast) decidedFast += 1;
     if (judgement.verdict === 'violated') {
       return { verdict: 'violated', partition: partition.name, indexes: partition.indexes, ...cost() };

@@ -34,7 +34,7 @@ export class UnknownFields {
       if (meant !== undefined) return unknown(name, meant);
       const value = record[name];
       if (saysTrouble(name, value) && !isAccountedFor(record))
-        return `${JSON.stringify(name)} indicates a failure: ${HOW_TO_TELL}`;
+        return `${JSON.stringify(name)} indicates a failure: ${FAILED_OPERATION_HINT}`;
       if (typeof value === 'number') this.#perhapsReturn ??= { line, name };
       if (this.#skipped.size < MAX_SKIPPED) this.#skipped.add(name);
     }
@@ -50,11 +50,11 @@ export class UnknownFields {
 }
 
 /** How to record an operation that didn't succeed. */
-export const HOW_TO_TELL =
+export const FAILED_OPERATION_HINT =
   'mark a failed write with `out: false`, and leave out `ret` if the outcome is unknown';
 
 /** True if the result of a write looks like an error. */
-export function isTrouble(out: unknown): boolean {
+export function looksLikeError(out: unknown): boolean {
   return typeof out === 'string' && TROUBLE.test(out);
 }
 
@@ -73,7 +73,7 @@ function isLike(name: string, field: string): boolean {
 function saysTrouble(name: string, value: unknown): boolean {
   if (TROUBLE.test(name)) return Boolean(value);
   if (SUCCESS.test(name)) return value === false;
-  return OUTCOME.test(name) && isTrouble(value);
+  return OUTCOME.test(name) && looksLikeError(value);
 }
 
 function isAccountedFor({ out, ret }: Line): boolean {

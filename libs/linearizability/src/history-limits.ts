@@ -11,6 +11,6 @@ export const HISTORY_LIMITS = {
 } as const;
 
 /** Words a refusal, as in `pastLimit('the file has', 5, 'lines')`. */
-export function pastLimit(subject: string, limit: number, unit: string): string {
+export function limitMessage(subject: string, limit: number, unit: string): string {
   return `${subject} more than ${limit} ${unit}, the limit for a history`;
 }

@@ -13,7 +13,7 @@ export class InvalidHistory extends Error {
 }
 
 /** Returns what is wrong with an operation's times, if anything. */
-export function timeComplaint(call: unknown, ret: unknown): string | undefined {
+export function timestampProblem(call: unknown, ret: unknown): string | undefined {
   if (typeof call !== 'number' || !Number.isFinite(call)) return '`call` must be a finite number';
   if (ret === undefined || ret === null) return undefined;
   if (typeof ret !== 'number' || !Number.isFinite(ret))
@@ -37,7 +37,7 @@ export function partitionsOf<Input, Output>(
   const groups = joined(touched.filter((names) => typeof names !== 'string'));
   const partitions = new Map<string, Partition<Input, Output>>();
   for (const [index, operation] of history.entries()) {
-    const complaint = timeComplaint(operation.call, operation.ret);
+    const complaint = timestampProblem(operation.call, operation.ret);
     if (complaint !== undefined) throw new InvalidHistory(index, complaint);
     const names = touched[index] ?? '';
     const first = typeof names === 'string' ? names : (names[0] ?? '');

@@ -7,7 +7,7 @@ export { check } from './check.ts';
 export type { CheckCost, CheckOptions, Verdict } from './check.ts';
 export { explain } from './explain/explain.ts';
 export type { Explanation } from './explain/explain.ts';
-export type { ExplainOptions } from './explain/broken.ts';
+export type { ExplainOptions } from './explain/first-violation.ts';
 export { showSpan, spanOf } from './explain/names.ts';
 export type { Clock } from './explain/names.ts';
 export { explainCondition } from './explain/condition.ts';
@@ -21,7 +21,7 @@ export { explainTornRead } from './explain/torn.ts';
 export { findLongestPrefix } from './explain/longest-prefix.ts';
 export type { LongestPrefix } from './explain/longest-prefix.ts';
 export { InvalidHistory } from './history.ts';
-export { HISTORY_LIMITS, pastLimit } from './history-limits.ts';
+export { HISTORY_LIMITS, limitMessage } from './history-limits.ts';
 export { renderPicture } from './picture/picture.ts';
 export type { PictureOptions } from './picture/picture.ts';
 export { HistoryReader, MalformedLine } from './jsonl.ts';
@@ -36,7 +36,7 @@ export type {
   Operation,
   SomeModel,
   TextModel,
-  Unwritten,
+  UnwrittenValue,
   Versions,
 } from './model.ts';
 export { formatNamed, formats, modelNames } from './models/index.ts';
@@ -73,7 +73,7 @@ export type {
   Transacted,
   TransactionsInput,
   TransactionsOutput,
-  Versioned,
+  VersionedValue,
   VersionedInput,
   VersionedOutput,
 } from './models/operations.ts';

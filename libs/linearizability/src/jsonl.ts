@@ -1,8 +1,8 @@
 import { ArrayItems, type Item } from './array-items.ts';
 import { digitsOf, parseExactly, Times } from './exact-json.ts';
-import { HOW_TO_TELL, isTrouble, UnknownFields, type Line } from './fields.ts';
-import { HISTORY_LIMITS, pastLimit } from './history-limits.ts';
-import { timeComplaint } from './history.ts';
+import { FAILED_OPERATION_HINT, looksLikeError, UnknownFields, type Line } from './fields.ts';
+import { HISTORY_LIMITS, limitMessage } from './history-limits.ts';
+import { timestampProblem } from './history.ts';
 import type { Operation } from './model.ts';
 import type { SomeFormat } from './models/index.ts';
 
@@ -84,7 +84,7 @@ function plainValue(value: unknown, complain: (reason: string) => Error, depth =
   if (typeof value === 'number' && Number.isInteger(value) && !Number.isSafeInteger(value))
     throw complain(tooLarge(String(value)));
   if (typeof value !== 'object' || value === null) return value;
-  if (depth === HISTORY_LIMITS.depth) throw complain(pastLimit('a value is nested', depth, 'levels deep'));
+  if (depth === HISTORY_LIMITS.depth) throw complain(limitMessage('a value is nested', depth, 'levels deep'));
   const items = value as Record<string, unknown>;
   for (const [name, item] of Object.entries(items)) items[name] = plainValue(item, complain, depth + 1);
   return items;
@@ -102,7 +102,7 @@ function checkLength({ text, line }: Item): void {
   if (text.length > HISTORY_LIMITS.operationCharacters)
     throw new MalformedLine(
       line,
-      pastLimit('an operation has', HISTORY_LIMITS.operationCharacters, 'characters'),
+      limitMessage('an operation has', HISTORY_LIMITS.operationCharacters, 'characters'),
     );
 }
 
@@ -145,7 +145,10 @@ export class HistoryReader {
     checkLength(open);
     this.#characters += text.length;
     if (this.#characters > HISTORY_LIMITS.characters)
-      throw new MalformedLine(open.line, pastLimit('the file has', HISTORY_LIMITS.characters, 'characters'));
+      throw new MalformedLine(
+        open.line,
+        limitMessage('the file has', HISTORY_LIMITS.characters, 'characters'),
+      );
   }
 
   #takeItem({ text, line }: Item): void {
@@ -211,7 +214,7 @@ export class HistoryReader {
     checkLength({ text, line: this.#line });
     if (line.trim() === '') return;
     if (this.#operations.length + this.#failed.length === HISTORY_LIMITS.operations)
-      throw this.#complaint(pastLimit('the file has', HISTORY_LIMITS.operations, 'operations'));
+      throw this.#complaint(limitMessage('the file has', HISTORY_LIMITS.operations, 'operations'));
     let value: unknown;
     try {
       value = parseLine(line);
@@ -235,7 +238,7 @@ export class HistoryReader {
     if (typeof key !== 'string') throw this.#complaint('`key` must be a string');
     if (typeof op !== 'string') throw this.#complaint('`op` must be a string');
     const [call, ret] = [this.#timeIn(record, 'call'), this.#timeIn(record, 'ret')];
-    const complaint = timeComplaint(call, ret);
+    const complaint = timestampProblem(call, ret);
     if (complaint !== undefined) throw this.#complaint(complaint);
     const [arg, out] = [this.#valueIn(record, 'arg'), this.#valueIn(record, 'out')];
     const returned = ret !== undefined && ret !== null;
@@ -250,7 +253,7 @@ export class HistoryReader {
     // If an operation normally has no result, `false` means that it failed.
     if (returned && decoded.output === undefined) {
       if (out === false) return undefined;
-      if (isTrouble(out)) throw this.#complaint(`\`out\` indicates a failure: ${HOW_TO_TELL}`);
+      if (looksLikeError(out)) throw this.#complaint(`\`out\` indicates a failure: ${FAILED_OPERATION_HINT}`);
     }
     return {
       client: digitsOf(client) ?? client,

@@ -82,7 +82,7 @@ export interface Model<State, Input, Output> {
     operations: readonly Operation<Input, Output>[],
     reader: Operation<Input, Output>,
     initial: State,
-  ) => Unwritten | undefined;
+  ) => UnwrittenValue | undefined;
   /** Formats an operation, as in `get(x) = "a"`. By default, input and output are shown as JSON. */
   readonly describe?: (input: Input, output: Output | undefined) => string | Sentence;
 }
@@ -107,7 +107,7 @@ export interface Conflict<Input, Output> {
 }
 
 /** A value that came from nowhere. */
-export interface Unwritten {
+export interface UnwrittenValue {
   readonly value: unknown;
   /** The value before the first write. A collection has none. */
   readonly initial?: unknown;

@@ -17,7 +17,7 @@ import type {
   StoreOutput,
   TransactionsInput,
   TransactionsOutput,
-  Versioned,
+  VersionedValue,
   VersionedInput,
   VersionedOutput,
 } from '../src/index.ts';
@@ -154,7 +154,7 @@ export function versionedActions(): fc.Arbitrary<Action<VersionedInput, Versione
   return fc.oneof(get, put, put);
 }
 
-export function versionedOutputs(state: Versioned, input: VersionedInput): VersionedOutput {
+export function versionedOutputs(state: VersionedValue, input: VersionedInput): VersionedOutput {
   return input.op === 'get' ? state : input.version === state.version;
 }
 
@@ -174,7 +174,7 @@ export function storeActions(): fc.Arbitrary<Action<StoreInput, StoreOutput>> {
   return fc.oneof(get, write, putIf);
 }
 
-export function storeOutputs(state: Versioned, input: StoreInput): StoreOutput {
+export function storeOutputs(state: VersionedValue, input: StoreInput): StoreOutput {
   if (input.op === 'get') return state;
   return (input.op !== 'put-if' || input.version === state.version) && state.version + 1;
 }
@@ -210,7 +210,7 @@ export function transactionsActions(): fc.Arbitrary<Action<TransactionsInput, Tr
 }
 
 export function transactionsOutputs(state: Entries, input: TransactionsInput): TransactionsOutput {
-  const entryOf = (name: string): Versioned => state.get(name) ?? { value: '', version: 0 };
+  const entryOf = (name: string): VersionedValue => state.get(name) ?? { value: '', version: 0 };
   if (input.op !== 'transact') return storeOutputs(entryOf(input.key), input);
   const holds = input.writes.every(
     ({ key: name, version }) => version === undefined || version === entryOf(name).version,

@@ -1,4 +1,4 @@
-import { Abandoned } from './errors.ts';
+import { AttemptAbandoned } from './errors.ts';
 
 /** Signals to an attempt that its result is no longer needed. */
 export class Cancellation {
@@ -18,11 +18,11 @@ export class Cancellation {
 
   cancel(): void {
     this.#isCancelled = true;
-    this.#outcome.reject(new Abandoned('the attempt is not wanted any more'));
+    this.#outcome.reject(new AttemptAbandoned('the attempt is not wanted any more'));
   }
 
-  /** @throws {@link Abandoned} if the attempt has been abandoned. */
+  /** @throws {@link AttemptAbandoned} if the attempt has been abandoned. */
   check(): void {
-    if (this.#isCancelled) throw new Abandoned('the attempt is not wanted any more');
+    if (this.#isCancelled) throw new AttemptAbandoned('the attempt is not wanted any more');
   }
 }

@@ -1,7 +1,7 @@
 import { DEFAULT_SPLIT_BYTES, DEFAULT_WORKER_TIMEOUT_MS, FileError, outputPath } from '@lockstep/api';
 import type { Coordinator, CoordinatorDeps, FileStore, Host, Job, JobProgress, NodeId } from '@lockstep/api';
-import { Ledger } from './ledger.ts';
-import type { Choice } from './ledger.ts';
+import { JobState } from './ledger.ts';
+import type { TaskChoice } from './ledger.ts';
 import type {
   Assignment,
   CoordinatorRpc,
@@ -30,7 +30,7 @@ const OUTPUT_DIGITS = 5;
  * when workers stop responding. It stores nothing on disk. After a restart, it finds the committed outputs in the
  * shared file system and asks the workers which map outputs they have.
  *
- * This class handles messages and time. The {@link Ledger} tracks the tasks, the {@link Roster} tracks the workers, and
+ * This class handles messages and time. The {@link JobState} tracks the tasks, the {@link Roster} tracks the workers, and
  * {@link Suspicion} tracks failed fetches. A request stays open for a while if there is no task for it. After each
  * change, `#dispatch` answers the open requests that it can.
  */
@@ -43,7 +43,7 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
   readonly #bootId: number;
   readonly #roster = new Roster();
   readonly #suspicion: Suspicion;
-  #ledger: Ledger;
+  #ledger: JobState;
   #attempts = 0;
   /** A cache, which each change clears. */
   #progress: JobProgress | undefined;
@@ -152,9 +152,9 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
     }
   }
 
-  #makeLedger(splits: Ledger['splits'], committed: ReadonlySet<number>): Ledger {
+  #makeLedger(splits: JobState['splits'], committed: ReadonlySet<number>): JobState {
     const { reduceTasks, backupTasks = true, skipBadRecords = false } = this.#job;
-    return new Ledger(splits, reduceTasks, committed, { backupTasks, skipBadRecords });
+    return new JobState(splits, reduceTasks, committed, { backupTasks, skipBadRecords });
   }
 
   /** Records a sign of life. Returns `undefined` if the message is from a boot that has ended. */
@@ -210,7 +210,7 @@ export class JobCoordinator implements Coordinator, CoordinatorRpc {
     return this.#assignment(choice, id);
   }
 
-  #assignment({ kind, task }: Choice, attempt: string): Assignment {
+  #assignment({ kind, task }: TaskChoice, attempt: string): Assignment {
     const { reduceTasks, output } = this.#job;
     // A reduce task skips keys, and a map task skips record numbers. The filters only narrow the type.
     const skip = [...task.skip];

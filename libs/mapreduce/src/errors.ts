@@ -26,7 +26,7 @@ export class OutputLost extends Error {
 }
 
 /** The attempt is no longer needed. */
-export class Abandoned extends Error {
+export class AttemptAbandoned extends Error {
   override readonly name = 'Abandoned';
 }
 

@@ -17,7 +17,7 @@ import { Phase } from './tasks.ts';
 import type { Attempt, Task } from './tasks.ts';
 
 /** A task for a worker. */
-export interface Choice {
+export interface TaskChoice {
   readonly kind: 'map' | 'reduce';
   readonly task: Task;
 }
@@ -26,7 +26,7 @@ export interface Choice {
  * The coordinator's record of the job (paper §3.2): the state of each task, and the location of each finished map
  * task's output. It doesn't use the clock or the network.
  */
-export class Ledger {
+export class JobState {
   readonly splits: readonly Split[];
   readonly #maps: Phase;
   readonly #reduces: Phase;
@@ -56,7 +56,7 @@ export class Ledger {
   }
 
   /** Picks a worker's next task, if any: an idle task, or a backup for one that is taking too long. */
-  choose(worker: NodeId, now: number): Choice | undefined {
+  choose(worker: NodeId, now: number): TaskChoice | undefined {
     if (this.isOver) return undefined;
     const kind = this.#maps.isDone ? 'reduce' : 'map';
     const phase = this.#phase(kind);
@@ -66,7 +66,7 @@ export class Ledger {
     return straggler === undefined ? undefined : { kind, task: straggler };
   }
 
-  begin({ kind, task }: Choice, attempt: Attempt): void {
+  begin({ kind, task }: TaskChoice, attempt: Attempt): void {
     this.#phase(kind).begin(task, attempt);
   }
 

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { Ledger } from '../src/ledger.ts';
+import { JobState } from '../src/ledger.ts';
 import type { MappedReport } from '../src/messages.ts';
 import { Suspicion } from '../src/suspicion.ts';
 import { Phase } from '../src/tasks.ts';
 
 const options = { backupTasks: true, skipBadRecords: false };
 
-function ledger(maps: number, reduces: number, committed: readonly number[] = []): Ledger {
+function ledger(maps: number, reduces: number, committed: readonly number[] = []): JobState {
   const splits = Array.from({ length: maps }, (_, i) => ({ path: 'in', start: i * 10, end: i * 10 + 10 }));
-  return new Ledger(splits, reduces, new Set(committed), options);
+  return new JobState(splits, reduces, new Set(committed), options);
 }
 
 /** Assigns the next task to a worker and returns it. */
-function assign(book: Ledger, worker: string, id: string, now = 0): string | undefined {
+function assign(book: JobState, worker: string, id: string, now = 0): string | undefined {
   const choice = book.choose(worker, now);
   if (choice === undefined) return undefined;
   book.begin(choice, { id, worker, startedAt: now });

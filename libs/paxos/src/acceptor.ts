@@ -1,6 +1,6 @@
 import type { Host } from '@lockstep/api';
 import type { ServerEvents, Storage } from '@lockstep/consensus';
-import { accept, acceptedIn, stateBehind } from './instances.ts';
+import { accept, acceptedIn, acceptorStateAfter } from './instances.ts';
 import type { Instances } from './instances.ts';
 import type {
   AcceptArgs,
@@ -37,7 +37,7 @@ export class Acceptor implements PaxosRpc {
     if (this.#server.isBarred) return { ballot: instances.head.ballot };
     this.#server.termSeen(ballot);
     if (ballot < instances.head.ballot) return this.#refuse();
-    const promise = stateBehind(instances, chosen);
+    const promise = acceptorStateAfter(instances, chosen);
     await storage.persisted();
     return { ballot, promise };
   }

@@ -40,7 +40,7 @@ export function acceptedIn(instances: Instances, ballot: number, chosen: number)
 }
 
 /** Builds an acceptor's report for a proposer that already knows the chosen values up to instance `chosen`. */
-export function stateBehind(instances: Instances, chosen: number): AcceptorState {
+export function acceptorStateAfter(instances: Instances, chosen: number): AcceptorState {
   const { base, end, snapshot } = instances;
   const accepted: [number, Accepted][] = [];
   for (let instance = Math.max(chosen, base.position) + 1; instance <= end; instance++) {

@@ -1,8 +1,8 @@
 import type { Client, NodeId } from '@lockstep/api';
-import { Inquiry, lastOf, majorityOf, QUESTION_TIMEOUT_MS } from '@lockstep/consensus';
+import { BroadcastRequest, lastOf, majorityOf, QUESTION_TIMEOUT_MS } from '@lockstep/consensus';
 import type { Candidacy, CandidacyEvents } from '@lockstep/consensus';
 import type { PaxosNode } from './acceptor.ts';
-import { stateBehind } from './instances.ts';
+import { acceptorStateAfter } from './instances.ts';
 import type { Accepted, AcceptorState, PaxosRpc, PrepareReply } from './messages.ts';
 import { valueToPropose } from './rules.ts';
 
@@ -19,7 +19,7 @@ export class Preparation implements Candidacy {
   readonly #ballot: number;
   /** At most one promise per acceptor. */
   readonly #promises = new Map<NodeId, AcceptorState>();
-  #inquiry: Inquiry<PrepareReply> | undefined;
+  #inquiry: BroadcastRequest<PrepareReply> | undefined;
   #isOver = false;
 
   /** The node must already have promised its own new ballot. */
@@ -39,10 +39,10 @@ export class Preparation implements Candidacy {
     if (this.#isOver) return;
     this.#events.asking();
     const chosen = this.#events.committedPlace.position;
-    this.#count(host.id, stateBehind(instances, chosen));
+    this.#count(host.id, acceptorStateAfter(instances, chosen));
     if (this.#isOver) return;
     const args = { ballot: this.#ballot, chosen };
-    this.#inquiry = new Inquiry<PrepareReply>(
+    this.#inquiry = new BroadcastRequest<PrepareReply>(
       host,
       [...this.#peers.keys()],
       (peer) =>

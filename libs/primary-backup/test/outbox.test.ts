@@ -1,7 +1,7 @@
 import type { NetworkCard, Output } from '@lockstep/api';
 import { describe, expect, it } from 'vitest';
 import { IncomingCopy } from '../src/incoming-copy.ts';
-import { Intake } from '../src/intake.ts';
+import { PacketReader } from '../src/intake.ts';
 import { RETRY_MS } from '../src/numbers.ts';
 import { Outbox } from '../src/outbox.ts';
 import { hostWith, ManualClock, settle } from './harness.ts';
@@ -84,7 +84,7 @@ describe('the intake', () => {
   it('stops reading at the packet limit, and resumes when the guest takes one', async () => {
     const card = new Card();
     for (let i = 0; i < 10; i++) card.packets.push(Uint8Array.of(i));
-    const intake = new Intake(card, 3);
+    const intake = new PacketReader(card, 3);
     const got: number[] = [];
     intake.handTo((packet) => got.push(packet[0] ?? -1));
     await settle();
@@ -96,7 +96,7 @@ describe('the intake', () => {
 
   it('stops delivering to a replica that is no longer live, and gives the next packet to its successor', async () => {
     const card = new Card();
-    const intake = new Intake(card, 1);
+    const intake = new PacketReader(card, 1);
     const got: string[] = [];
     card.packets.push(Uint8Array.of(1), Uint8Array.of(2));
     intake.handTo(() => got.push('first'));

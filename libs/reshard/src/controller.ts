@@ -2,7 +2,7 @@ import { SHARDS } from '@lockstep/api';
 import type { NodeId, ReshardController, ReshardControllerFactory, ShardConfiguration } from '@lockstep/api';
 import { Groups, ownerOf } from './groups.ts';
 import type { Request } from './groups.ts';
-import type { Frozen, Over, Move } from './messages.ts';
+import type { FrozenReply, MoveFinishedReply, Move } from './messages.ts';
 import { PlanStore } from './plan.ts';
 import type { Plan } from './plan.ts';
 
@@ -65,7 +65,7 @@ class Controller implements ReshardController {
 
   /** Resolves once the shard has moved, whichever controller moved it. */
   async #move(move: Move, from: readonly NodeId[], to: readonly NodeId[]): Promise<void> {
-    const frozen = await this.#step<Frozen | Over>(move, from, (server, options) =>
+    const frozen = await this.#step<FrozenReply | MoveFinishedReply>(move, from, (server, options) =>
       server.freeze(move, options),
     );
     if (frozen.kind === 'over') return;
@@ -80,7 +80,7 @@ class Controller implements ReshardController {
     { number }: Move,
     servers: readonly NodeId[],
     request: Request<Reply>,
-  ): Promise<Reply | Over> {
+  ): Promise<Reply | MoveFinishedReply> {
     for (;;) {
       const reply = await this.#groups.ask(servers, request);
       if (reply !== undefined) return reply;

@@ -2,7 +2,7 @@ import { shardOf, SHARDS } from '@lockstep/api';
 import { KvMachine } from '@lockstep/kv';
 import type { Outcome, Read } from '@lockstep/kv';
 import type { StateMachine } from '@lockstep/rsm';
-import type { Done, Frozen, Over, Install, Move, PutIf, WrongGroup } from './messages.ts';
+import type { Done, FrozenReply, MoveFinishedReply, Install, Move, PutIf, WrongGroup } from './messages.ts';
 
 /** The commands in a group's log. */
 export type Command =
@@ -14,7 +14,7 @@ export type Command =
 /** The result of each kind of command. */
 export interface Results {
   readonly 'put-if': Outcome | WrongGroup;
-  readonly freeze: Frozen | Over;
+  readonly freeze: FrozenReply | MoveFinishedReply;
   readonly install: Done;
   readonly delete: Done;
 }
@@ -81,7 +81,7 @@ export class GroupMachine implements StateMachine<Command, Result> {
   }
 
   /** A repeated freeze returns the same data, because its controller may have to finish the move. */
-  #freeze({ shard, number }: Move): Frozen | Over {
+  #freeze({ shard, number }: Move): FrozenReply | MoveFinishedReply {
     const slot = this.#slot(shard);
     if (slot.state === 'absent' || number < slot.number) return { kind: 'over' };
     this.#slots[shard] = { state: 'frozen', number, data: slot.data };

@@ -5,7 +5,7 @@ import type { NotLeader } from '@lockstep/rsm';
 export interface GroupRpc {
   get(args: { readonly key: string }): Promise<Read | WrongGroup | NotLeader>;
   putIf(args: PutIf): Promise<Outcome | WrongGroup | NotLeader>;
-  freeze(args: Move): Promise<Frozen | Over | NotLeader>;
+  freeze(args: Move): Promise<FrozenReply | MoveFinishedReply | NotLeader>;
   install(args: Install): Promise<Done | NotLeader>;
   delete(args: Move): Promise<Done | NotLeader>;
 }
@@ -32,7 +32,7 @@ export interface Move {
 
 /** Hands a shard to its new owner. */
 export interface Install extends Move {
-  /** The data from {@link Frozen}. */
+  /** The data from {@link FrozenReply}. */
   readonly data: unknown;
 }
 
@@ -42,14 +42,14 @@ export interface WrongGroup {
 }
 
 /** The group has stopped serving the shard. */
-export interface Frozen {
+export interface FrozenReply {
   readonly kind: 'frozen';
   /** The shard's keys and sessions. Controllers pass them on unread. */
   readonly data: unknown;
 }
 
 /** Another controller has already finished the move. */
-export interface Over {
+export interface MoveFinishedReply {
   readonly kind: 'over';
 }
 

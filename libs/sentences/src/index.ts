@@ -3,7 +3,7 @@
  *
  * @packageDocumentation
  */
-export { fill, Sentence, sentences, worded } from './sentences.ts';
+export { fill, Sentence, sentences, withPhrase } from './sentences.ts';
 export type { Phrase, Say, Sentences, Translation, Value, ValuesFor, Words } from './sentences.ts';
 export { inVocabulary, reword } from './vocabulary.ts';
 export type { Replacements, Vocabulary } from './vocabulary.ts';

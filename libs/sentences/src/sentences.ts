@@ -69,7 +69,7 @@ Object.freeze(Sentence.prototype);
 Object.freeze(Sentence);
 
 /** Pairs stored English text with its phrase, if there is one. */
-export function worded(english: string, phrase: Phrase | undefined): string | Sentence {
+export function withPhrase(english: string, phrase: Phrase | undefined): string | Sentence {
   return phrase === undefined ? english : new Sentence(phrase, english);
 }
 

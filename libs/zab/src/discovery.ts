@@ -1,5 +1,5 @@
 import type { CallOptions, Client, NodeId } from '@lockstep/api';
-import { Inquiry, majorityOf, QUESTION_TIMEOUT_MS, REPAIR_TIMEOUT_MS } from '@lockstep/consensus';
+import { BroadcastRequest, majorityOf, QUESTION_TIMEOUT_MS, REPAIR_TIMEOUT_MS } from '@lockstep/consensus';
 import type { Candidacy, CandidacyEvents } from '@lockstep/consensus';
 import type { ZabNode } from './follower.ts';
 import { compareHistories, outlineOf, replaceBy } from './history.ts';
@@ -120,7 +120,7 @@ export class Discovery implements Candidacy {
       if (client === undefined) return Promise.reject(new Error(`there is no server ${peer}`));
       return question(client, { timeoutMs: QUESTION_TIMEOUT_MS });
     };
-    this.#inquiry = new Inquiry<Reply>(this.#node.host, peers, ask, answered);
+    this.#inquiry = new BroadcastRequest<Reply>(this.#node.host, peers, ask, answered);
   }
 
   #isMajority({ size }: ReadonlyMap<NodeId, unknown>): boolean {

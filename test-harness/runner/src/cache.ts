@@ -36,7 +36,7 @@ export function writeCached(file: string, content: Uint8Array): void {
  *
  * @param name the file's path without `.json`, absolute or relative to the cache folder.
  */
-export function readNote<Note>(name: string, read: (data: unknown) => Note): Note | undefined {
+export function readCachedJson<Note>(name: string, read: (data: unknown) => Note): Note | undefined {
   const content = readCached(fileOf(name));
   try {
     return content && read(JSON.parse(content.toString()));
@@ -45,8 +45,8 @@ export function readNote<Note>(name: string, read: (data: unknown) => Note): Not
   }
 }
 
-/** Caches a JSON value for {@link readNote}. */
-export function keepNote(name: string, value: unknown): void {
+/** Caches a JSON value for {@link readCachedJson}. */
+export function writeCachedJson(name: string, value: unknown): void {
   writeCached(fileOf(name), Buffer.from(JSON.stringify(value)));
 }
 

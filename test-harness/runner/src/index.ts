@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 export { readSubmission } from './submission/ingest.ts';
-export type { Handin, ReadOutcome } from './submission/ingest.ts';
+export type { SubmissionLocation, ReadOutcome } from './submission/ingest.ts';
 export type { BuildFailureCode } from './submission/sources.ts';
 export {
   buildFolder,
@@ -17,24 +17,24 @@ export {
   toNodeModule,
 } from './bundle/index.ts';
 export type { BuildFolderOptions, BuildOutcome, Bundle, Program, ReferenceSources } from './bundle/index.ts';
-export { changedPlaces } from './bundle/changed-places.ts';
+export { changedStatements } from './bundle/changed-statements.ts';
 export { noticesInBundle, noticesOf, noticesText, sortedNotices } from './bundle/notices.ts';
 export type { Notice } from './bundle/notices.ts';
 export { unexecutedLines } from './bundle/unexecuted-lines.ts';
 export type { LineRange } from './bundle/unexecuted-lines.ts';
 export { ChildKeeper } from './process/child-keeper.ts';
-export { WaitingChildren } from './process/waiting-children.ts';
-export { bubblewrapRefusal, osWalls, useOsWalls } from './process/os-walls.ts';
-export type { OsWall } from './process/os-walls.ts';
+export { WaitingChildren } from './process/idle-children.ts';
+export { bubblewrapRefusal, sandboxLayers, setSandboxMode } from './process/sandbox-layers.ts';
+export type { SandboxLayer } from './process/sandbox-layers.ts';
 export type {
-  AskedRun,
+  RequestedRun,
   Job,
   JobOutcome,
   Limits,
   Row,
   RunDefect,
   RunRepeat,
-  Searched,
+  SearchOutcome,
 } from './protocol/job.ts';
 export { moduleDeclarations, moduleNotices, MODULES, moduleSources } from './solution/modules/index.ts';
 export { isStarterFile } from './submission/starters.ts';

@@ -2,11 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { keepNote, readCached, readNote, writeCached } from '../src/cache.ts';
+import { writeCachedJson, readCached, readCachedJson, writeCached } from '../src/cache.ts';
 import { CHILD_GROUP } from '../src/own-cache.mjs';
 import { cacheFolder } from '../src/places.mjs';
 import { runChild } from '../src/process/child-process.ts';
-import { WORKING_WALLS } from '../src/process/os-walls.ts';
+import { SANDBOX_LAYERS_CACHE_KEY } from '../src/process/sandbox-layers.ts';
 import { childOptions } from '../src/run/child-options.ts';
 import { folderOf } from './run/echo.ts';
 
@@ -75,10 +75,10 @@ describe('with a * in the path of Lockstep', () => {
 });
 
 it("forgets which sandbox layers work when a child doesn't start", async () => {
-  keepNote(WORKING_WALLS, 'stale');
+  writeCachedJson(SANDBOX_LAYERS_CACHE_KEY, 'stale');
   const child = { script: '/no/such/script.cjs', nodeFlags: [], dataMb: 1000, maxLineBytes: 1000 };
   await runChild({ ...child, input: '', onLine: () => undefined });
-  expect(readNote(WORKING_WALLS, String)).not.toBe('stale');
+  expect(readCachedJson(SANDBOX_LAYERS_CACHE_KEY, String)).not.toBe('stale');
 });
 
 it("checks the other user's access to our programs even if the sandbox is cached", { tags: 'ci' }, () => {
@@ -86,7 +86,7 @@ it("checks the other user's access to our programs even if the sandbox is cached
   const cache = join(above, 'cache');
   const wallsWith = (mode: number): string[] => {
     chmodSync(above, mode);
-    const script = "console.log(...(await import('../src/process/os-walls.ts')).osWalls())";
+    const script = "console.log(...(await import('../src/process/sandbox-layers.ts')).osWalls())";
     const printed = execFileSync(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], {
       cwd: import.meta.dirname,
       env: { ...process.env, LOCKSTEP_CACHE: cache },

@@ -12,7 +12,7 @@ interface Shape {
 }
 
 /** One line of a history's file. */
-export interface Recorded extends Effect {
+export interface HistoryLine extends Effect {
   readonly client: number;
   readonly key: string;
   readonly call: number;
@@ -65,7 +65,10 @@ const MODELS = {
 };
 
 /** Generates a linearizable history. Operation n takes effect at time n. */
-export function historyOf({ model, operations, clients, keys, values }: Shape, random: Random): Recorded[] {
+export function historyOf(
+  { model, operations, clients, keys, values }: Shape,
+  random: Random,
+): HistoryLine[] {
   const states = Array.from({ length: keys }, MODELS[model]);
   return Array.from({ length: operations }, (_, n) => {
     const key = random.integer(0, keys - 1);
@@ -77,6 +80,6 @@ export function historyOf({ model, operations, clients, keys, values }: Shape, r
 }
 
 /** Returns a history as JSON lines. */
-export function asLines(history: readonly Recorded[]): string {
+export function asLines(history: readonly HistoryLine[]): string {
   return history.map((operation) => `${JSON.stringify(operation)}\n`).join('');
 }

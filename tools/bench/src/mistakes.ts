@@ -6,7 +6,14 @@
 import { readSteps } from '@lockstep/cli/labs/handout-order';
 import { DEFAULT_SEEDS } from '@lockstep/cli/terminal/seed-option';
 import { runStep } from '@lockstep/cli/testing/run-step';
-import { engine, homeSeed, jobBase, ReferenceShelf, type Engine, type Loaded } from '@lockstep/runs';
+import {
+  engine,
+  localSeed,
+  jobBase,
+  ReferenceCache,
+  type Engine,
+  type LoadedImplementation,
+} from '@lockstep/runs';
 import { ChildKeeper, discoverLabs, REPO_ROOT, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { parseArgs } from 'node:util';
 import { print } from './measure.ts';
@@ -23,9 +30,9 @@ const { values, positionals } = parseArgs({
   options: { slowest: { type: 'string', default: '8' } },
 });
 const labs = await discoverLabs();
-const references = new ReferenceShelf(engine, labs);
+const references = new ReferenceCache(engine, labs);
 
-async function load(lab: LabInfo, { files }: StoredMistake): Promise<Loaded> {
+async function load(lab: LabInfo, { files }: StoredMistake): Promise<LoadedImplementation> {
   const sources = { name: 'solution', root: lab.folder, files: files(), unread: new Map() };
   const built = await engine.buildSources(sources, lab);
   if (!built.ok) throw new Error(built.message);
@@ -42,7 +49,7 @@ async function eventsUntilReport(lab: LabInfo, mistake: StoredMistake, keeper: C
   const ids = readSteps(lab).find(({ id }) => id === mistake.step)?.tests ?? [];
   const all = [lab.firstSteps ?? [], lab.parts].flat().flatMap((part) => part.tests);
   const tests = ids.flatMap((id) => all.filter((test) => test.id === id));
-  const requests = Array.from({ length: DEFAULT_SEEDS }, (_, i) => homeSeed(i))
+  const requests = Array.from({ length: DEFAULT_SEEDS }, (_, i) => localSeed(i))
     .flatMap((seed) => tests.map(({ id, general }) => ({ test: id, seed, isGeneral: general === true })))
     .sort((a, b) => Number(a.isGeneral) - Number(b.isGeneral))
     .map(({ test, seed }) => ({ test, seed }));

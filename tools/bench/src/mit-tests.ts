@@ -10,7 +10,7 @@ export const inside = (folder: string, line: string): string => `cd ${quoted(fol
 /** Lists a folder that may be missing. */
 export const filesIn = (folder: string): string[] => (existsSync(folder) ? readdirSync(folder) : []);
 
-const MOST_OUTPUT = 100_000;
+const MAX_OUTPUT = 100_000;
 
 /** Copies a repository's `src` into a folder, and returns the copy. */
 export function copySources(repository: string, folder: string): string {
@@ -65,6 +65,6 @@ export function runToEnd(command: string, seconds: number): Promise<{ isOk: bool
     stdio: ['ignore', 'pipe', 'ignore'],
   });
   let output = '';
-  child.stdout.on('data', (chunk) => (output = (output + String(chunk)).slice(-MOST_OUTPUT)));
+  child.stdout.on('data', (chunk) => (output = (output + String(chunk)).slice(-MAX_OUTPUT)));
   return new Promise((resolve) => child.on('close', (status) => resolve({ isOk: status === 0, output })));
 }

@@ -1,7 +1,7 @@
-import { jobBase, type Loaded } from '@lockstep/runs';
+import { jobBase, type LoadedImplementation } from '@lockstep/runs';
 import { shrinkFailure } from '@lockstep/runs/failures/shrink-failure';
 import { buildReference, discoverLabs, runJob } from '@lockstep/test-harness/runner';
-import type { AskedRun } from '@lockstep/test-harness/runner';
+import type { RequestedRun } from '@lockstep/test-harness/runner';
 import { readingSizeOf, type ReadingSize } from '@lockstep/test-harness/shrink';
 import { join } from 'node:path';
 import { print } from './measure.ts';
@@ -41,7 +41,13 @@ async function shrinkOne({ lab: labId, id }: Bug): Promise<number | undefined> {
   if (lab === undefined) throw new Error(`there is no lab ${labId}`);
   const built = await buildReference(lab, join(lab.folder, 'bugs', `${id}.json`));
   if (!built.ok) throw new Error(built.message);
-  const loaded: Loaded = { lab, source: { kind: 'reference' }, bundle: built.bundle, layers: {}, suites: [] };
+  const loaded: LoadedImplementation = {
+    lab,
+    source: { kind: 'reference' },
+    bundle: built.bundle,
+    layers: {},
+    suites: [],
+  };
   const tests = lab.parts.flatMap((part) => part.tests);
   const seeds = Array.from({ length: SEEDS }, (_, i) => String(i + 1));
   const runs = seeds.flatMap((seed) => tests.map((test) => ({ test: test.id, seed })));
@@ -71,7 +77,11 @@ async function shrinkOne({ lab: labId, id }: Bug): Promise<number | undefined> {
   return after.rows;
 }
 
-async function measure(loaded: Loaded, run: AskedRun, property: string): Promise<ReadingSize> {
+async function measure(
+  loaded: LoadedImplementation,
+  run: RequestedRun,
+  property: string,
+): Promise<ReadingSize> {
   const { rows } = await runJob({ ...jobBase(loaded), runs: [run], record: true }, () => undefined);
   const [row] = rows;
   if (row?.verdict.status !== 'fail' || row.verdict.property !== property)

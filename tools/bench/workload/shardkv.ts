@@ -9,7 +9,7 @@ import { reliable } from '../../../labs/shardkv/suite/shared/networks.ts';
 const SLOWNESS = 50;
 const LANES_PER_GROUP = 32;
 /** A world with 16 groups has room for only a few client machines. Clients aren't slowed down. */
-const MOST_CLIENTS = 12;
+const MAX_CLIENTS = 12;
 const KEYS = 600;
 const VALUE_LENGTH = 100;
 const WARM_UP_MS = 500;
@@ -64,7 +64,7 @@ const scaling = (groups: number) =>
     ...common,
     id: `shardkv/Z/groups-${groups}`,
     title: `${groups} groups`,
-    settings: { groups, clients: Math.min(groups, MOST_CLIENTS) },
+    settings: { groups, clients: Math.min(groups, MAX_CLIENTS) },
     async run(cluster) {
       const ended = await begin(
         cluster,

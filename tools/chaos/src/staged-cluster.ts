@@ -1,7 +1,7 @@
 import type { NodeId, Random } from '@lockstep/api';
 import { FRONT_END, runCluster, topologyOf } from '@lockstep/cluster';
 import type { RunClusterOptions } from '@lockstep/cluster';
-import { describeEnding } from '@lockstep/host';
+import { describeProcessExit } from '@lockstep/host';
 import { Redis } from 'ioredis';
 import type { RedisAddress } from './clients/client.ts';
 import { Stage } from './faults/stage.ts';
@@ -88,14 +88,14 @@ export class StagedCluster {
           look();
         },
         died: (id, ending) => {
-          if (ending.signal !== 'SIGKILL') note(`${id} stopped: ${describeEnding(ending)}`);
+          if (ending.signal !== 'SIGKILL') note(`${id} stopped: ${describeProcessExit(ending)}`);
           stage?.isUp(id, false);
         },
       },
     });
     const ended = run.then((outcome) => {
       if (outcome.end === 'failed')
-        throw new ClusterFailed(`${outcome.id} keeps crashing: ${describeEnding(outcome.ending)}`);
+        throw new ClusterFailed(`${outcome.id} keeps crashing: ${describeProcessExit(outcome.ending)}`);
     });
     const interrupt = (): void => controller.abort();
     signal.addEventListener('abort', interrupt);

@@ -1,4 +1,4 @@
-import { isUnsafe, type Loaded } from '@lockstep/runs';
+import { isUnsafe, type LoadedImplementation } from '@lockstep/runs';
 import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import { afterAll, describe, expect, test } from 'vitest';
 import { makeReport } from '../../cli/src/testing/report/suite-report.ts';
@@ -15,7 +15,7 @@ function isBug({ id }: Subject): boolean {
 }
 
 /** Scores the run's part as if all its other tests passed. */
-function keepsPointsThoughUnsafe(loaded: Loaded, run: Row): boolean {
+function keepsPointsThoughUnsafe(loaded: LoadedImplementation, run: Row): boolean {
   const part = loaded.lab.parts.find(({ tests }) => tests.some(({ id }) => id === run.test));
   if (part === undefined || run.verdict.status === 'pass' || !isUnsafe(run.verdict)) return false;
   const rows = part.tests.map(({ id, situations }): Row =>

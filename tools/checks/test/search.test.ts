@@ -1,4 +1,4 @@
-import type { Loaded } from '@lockstep/runs';
+import type { LoadedImplementation } from '@lockstep/runs';
 import { discoverLabs, runJob, type Job, type Row } from '@lockstep/test-harness/runner';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { processIo } from '../../cli/src/terminal/io.ts';
 import { correctDesigns, SHARES, type Design } from '../src/search/designs.ts';
-import { keepFailedSeed, readFailedSeeds } from '../src/search/failed-seeds.ts';
+import { saveFailedSeed, readFailedSeeds } from '../src/search/failed-seeds.ts';
 import { report } from '../src/search/report.ts';
 import { search, type SearchOptions } from '../src/search/search.ts';
 import type { Tally } from '../src/search/tally.ts';
@@ -26,7 +26,7 @@ const TESTS: Record<string, (seed: number) => Partial<Row>> = {
 
 function toy(id: string, kind: Design['kind'] = 'worked', breaks: string[] = []): Design {
   const tests = Object.keys(TESTS).map((name) => ({ id: name, situations: {} }));
-  const loaded = { lab: { parts: [{ tests }] }, layers: {}, suites: [] } as unknown as Loaded;
+  const loaded = { lab: { parts: [{ tests }] }, layers: {}, suites: [] } as unknown as LoadedImplementation;
   return { id, kind, breaks, load: async () => loaded };
 }
 
@@ -98,7 +98,7 @@ describe('the search for unfair seeds', () => {
   test('keeps each failed seed once', () => {
     const file = join(mkdtempSync(join(tmpdir(), 'seeds-')), 'seeds.tsv');
     writeFileSync(file, '\uFEFFa\tt\t1\r\n\r\na t 2');
-    for (const seed of ['1', '3', '3']) keepFailedSeed({ design: 'a', test: 't', seed }, file);
+    for (const seed of ['1', '3', '3']) saveFailedSeed({ design: 'a', test: 't', seed }, file);
     expect(readFailedSeeds(file)).toEqual(['1', '2', '3'].map((seed) => ({ design: 'a', test: 't', seed })));
   });
 

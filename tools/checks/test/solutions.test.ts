@@ -1,4 +1,4 @@
-import { account, findMutants, parseExplained } from '@lockstep/mutants';
+import { classifyOutcomes, findMutants, parseExplained } from '@lockstep/mutants';
 import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { discoverLabs, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
@@ -25,7 +25,7 @@ test.for((await discoverLabs()).filter(({ folder }) => existsSync(join(folder, '
     const files = new Map(Object.entries(workedSteps(readSolution(folder)).at(-1)?.after ?? {}));
     const all = await findMutants({ files, pathOf: (file) => join(folder, 'steps', file) });
     const groups = parseExplained(readFileSync(join(folder, 'steps/mutants.json'), 'utf8'), 'mutants.json');
-    expect(account([], all, groups).stale).toEqual([]);
+    expect(classifyOutcomes([], all, groups).stale).toEqual([]);
   },
 );
 

@@ -75,9 +75,9 @@ async function make(index) {
     plugins: [installedHere],
   });
   const path = `${index.replace(/\.json$/, '')}-${digest(JSON.stringify(files)).slice(0, 16)}`;
-  const { keepOutput, writeOutputFolder } = await cacheWriter();
+  const { cacheOutput, writeOutputFolder } = await cacheWriter();
   writeOutputFolder(path, files);
-  keepOutput(root, index, { inputs: [...OWN_INPUTS, ...inputs], output: basename(path), began });
+  cacheOutput(root, index, { inputs: [...OWN_INPUTS, ...inputs], output: basename(path), began });
   return path;
 }
 

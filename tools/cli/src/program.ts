@@ -32,7 +32,7 @@ import { lackingCommands } from './system/edition.ts';
 import { UsageError } from './terminal/exit.ts';
 import { exitHelp } from './terminal/exit-help.ts';
 import { expandHome } from './terminal/home.ts';
-import { said, type Io } from './terminal/io.ts';
+import { localize, type Io } from './terminal/io.ts';
 
 /** Sets the command's exit status. */
 type Settle = (status: number) => void;
@@ -66,7 +66,7 @@ const GROUPS = [
  * Defines the commands and their options. Each command loads its code only when it runs, which keeps `--help` fast.
  */
 export function makeProgram(io: Io, settle: Settle, lacks = lackingCommands()): Command {
-  const say = (text: string): string => said(io, text);
+  const say = (text: string): string => localize(io, text);
   const program = new Command('lockstep')
     .description(
       "Graded labs in distributed systems, in TypeScript or as MIT's 6.5840 in Go. Test your code, debug a " +

@@ -1,4 +1,4 @@
-import { firstError, messageOf, PastLimit, RefusedOutput } from '@lockstep/files';
+import { firstError, messageOf, SizeLimitError, RefusedOutput } from '@lockstep/files';
 import { visibleText } from '@lockstep/test-harness/text';
 import { CommanderError } from 'commander';
 import { resolve, sep } from 'node:path';
@@ -11,7 +11,7 @@ import { isStudentEdition, outdatedInstallation } from './system/installation.ts
 import { EXIT, UsageError, UsageErrors } from './terminal/exit.ts';
 import { fitted } from './terminal/fitted.ts';
 import { InternalError, writeErrorDetails } from './terminal/internal-error.ts';
-import { said, type Io } from './terminal/io.ts';
+import { localize, type Io } from './terminal/io.ts';
 import { listHint } from './terminal/list-hint.ts';
 
 /** Runs one command and returns its exit status. Never rejects, and never prints a stack trace of Lockstep. */
@@ -25,7 +25,7 @@ export async function run(args: readonly string[], given: Io): Promise<number> {
     const [reason = ''] = message.split('\n');
     io.err(
       io.errColors.yellow(
-        visibleText(said(io, `The lab ${id} was left out, because it can't be loaded: ${reason}`)),
+        visibleText(localize(io, `The lab ${id} was left out, because it can't be loaded: ${reason}`)),
       ),
     );
   }
@@ -33,7 +33,7 @@ export async function run(args: readonly string[], given: Io): Promise<number> {
   // A test that ran has said this in place of the due date. A teacher runs other commands in the course's folder.
   const isSaid = args.includes('test') && status !== EXIT.usage;
   const outdated = isStudentEdition() || args.includes('submit') ? outdatedInstallation() : undefined;
-  if (outdated !== undefined && !isSaid) io.err(io.errColors.yellow(said(io, outdated)));
+  if (outdated !== undefined && !isSaid) io.err(io.errColors.yellow(localize(io, outdated)));
   return status;
 }
 
@@ -49,7 +49,7 @@ async function runProgram(args: readonly string[], io: Io): Promise<number> {
     const error = firstError(thrown);
     const failed = statusFor(unusablePath(error, args) ?? error, io);
     const hint = failed === EXIT.usage ? listHint(args) : undefined;
-    if (hint !== undefined) io.err(said(io, `To name several, use commas without spaces: ${hint}`));
+    if (hint !== undefined) io.err(localize(io, `To name several, use commas without spaces: ${hint}`));
     return failed;
   }
 }
@@ -57,7 +57,7 @@ async function runProgram(args: readonly string[], io: Io): Promise<number> {
 /** Sets the language before the arguments are parsed, so that help and usage errors are translated too. */
 async function withLanguage(io: Io, language: Language): Promise<Io> {
   if (language === 'en') return io;
-  const { speech } = await import('./language/translate.ts');
+  const { localizerFor: speech } = await import('./language/translate.ts');
   return { ...io, ...speech(language) };
 }
 
@@ -75,15 +75,15 @@ function statusFor(error: unknown, io: Io): number {
   // Commander has already printed its help or its error.
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
   if (comesFromFullDisk(error)) {
-    io.err(`lockstep: ${said(io, FULL_DISK)}`);
+    io.err(`lockstep: ${localize(io, FULL_DISK)}`);
     return EXIT.usage;
   }
-  if (error instanceof PastLimit || error instanceof RefusedOutput)
+  if (error instanceof SizeLimitError || error instanceof RefusedOutput)
     return statusFor(new UsageError(error.message), io);
   if (error instanceof UsageError) {
     const [first = '', ...rest] = error instanceof UsageErrors ? error.lines : [error.message];
-    io.err(fitted(io, `lockstep: ${said(io, first)}`));
-    for (const line of rest) io.err(fitted(io, said(io, line)));
+    io.err(fitted(io, `lockstep: ${localize(io, first)}`));
+    for (const line of rest) io.err(fitted(io, localize(io, line)));
     return EXIT.usage;
   }
   const [message, details] = describeFault(error);
@@ -91,7 +91,7 @@ function statusFor(error: unknown, io: Io): number {
   const [lab] = brokenLabs.entries().find(([, cause]) => cause === error) ?? [];
   if (lab !== undefined && file !== undefined) {
     // The lab may be the teacher's own, so don't ask for a report. `run` prints the mistake.
-    io.err(`lockstep: ${said(io, `Fix the lab ${lab} first. The details are in ${file}.`)}`);
+    io.err(`lockstep: ${localize(io, `Fix the lab ${lab} first. The details are in ${file}.`)}`);
     return EXIT.fault;
   }
   const where = file === undefined ? '' : ` The details are in ${file}; please report them.`;

@@ -1,5 +1,5 @@
 import { readGradingConfig } from '@lockstep/grader';
-import { engine, inDialect, otherLanguage, sum, testsOf } from '@lockstep/runs';
+import { engine, adaptLabToDialect, otherLanguage, sum, testsOf } from '@lockstep/runs';
 import {
   suiteKey,
   withCourseTerms,
@@ -174,7 +174,7 @@ describe('a student', () => {
     const example = readFileSync(join(ROOT, 'examples/term/grading.yaml'), 'utf8');
     const terms = await termsIn(example.replace('# lab4a', 'lab4a').replace(', released: false', ''), 'kv');
     const kv = findLab(labs, 'kv');
-    const { parts } = inDialect(
+    const { parts } = adaptLabToDialect(
       withCourseTerms(kv, withUngradedTests(terms, kv, { labs: [], terms: new Map() })),
       await otherLanguage(),
       { id: 'go', edition: '2025' } as Dialect,
@@ -218,7 +218,7 @@ test("the example's assignments are worth the same in both languages", async () 
   const totals: number[][] = [];
   for (const { name } of read.assignments ?? [])
     for (const { lab, choose } of (await planWithoutClass(chooseAssignment(read, name), labs)).plans) {
-      const both = [lab, inDialect(lab, go, dialect, () => false, choose)];
+      const both = [lab, adaptLabToDialect(lab, go, dialect, () => false, choose)];
       totals.push(both.map((one) => Math.round(sum(testsOf(one).map(({ points }) => points)))));
     }
   expect(totals).toEqual([100, 100, 25, 25, 25, 25, 60, 40, 100].map((points) => [points, points]));

@@ -1,6 +1,6 @@
 import { displayWidth } from '@lockstep/test-harness/trace';
 import { expect, test } from 'vitest';
-import { speech } from '../src/language/translate.ts';
+import { localizerFor } from '../src/language/translate.ts';
 import { withComments } from '../src/labs/comments.ts';
 import { contractFiles } from '../src/labs/work-settings.ts';
 
@@ -21,7 +21,7 @@ test('every line of a wrapped line comment is a comment', () => {
 });
 
 test('Chinese contracts have the code of the English ones, and their Chinese lines fit 110 columns', () => {
-  const [english, chinese] = [contractFiles(speech('en')), contractFiles(speech('zh-CN'))];
+  const [english, chinese] = [contractFiles(localizerFor('en')), contractFiles(localizerFor('zh-CN'))];
   expect(Object.values(chinese).map(codeOf)).toEqual(Object.values(english).map(codeOf));
   const lines = Object.values(chinese).flatMap((text) => text.match(/^.*\p{Script=Han}.*$/gmu) ?? []);
   expect(lines.length).toBeGreaterThan(100);

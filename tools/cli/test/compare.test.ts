@@ -1,4 +1,4 @@
-import { ReferenceShelf, engine } from '@lockstep/runs';
+import { ReferenceCache, engine } from '@lockstep/runs';
 import { describe, expect, test } from 'vitest';
 import { comparisonSchema, figuresOf } from '../src/commands/compare/figures.ts';
 import { measureNetworks } from '../src/commands/compare/partial-networks.ts';
@@ -50,7 +50,7 @@ test('PreVote keeps Raft at full speed although one server can only send', { tag
 });
 
 test('a comparison on seven networks announces all its runs, and counts each as it ends', async () => {
-  const shelf = new ReferenceShelf(engine, await usableLabs());
+  const shelf = new ReferenceCache(engine, await usableLabs());
   const bundles = { kv: await shelf.bundle('kv'), logs: [await shelf.bundle('raft')] };
   const interruption = new AbortController();
   const counted = { planned: 0, done: 0 };

@@ -2,7 +2,7 @@ import { cacheFolderHere, type Row } from '@lockstep/test-harness/runner';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { keepCosts, readCosts } from '../src/testing/running/costs.ts';
+import { saveCosts, readCosts } from '../src/testing/running/costs.ts';
 
 const LAB = `toy-${process.pid}`;
 const FILE = join(cacheFolderHere(), `costs-${LAB}.json`);
@@ -14,8 +14,8 @@ afterEach(() => rmSync(FILE, { force: true }));
 
 test('the costs of tests come from the last runs that finished', () => {
   expect([...readCosts(LAB)]).toEqual([]);
-  keepCosts(LAB, [row('toy/A/one', 500, 'pass'), row('toy/A/two', 30, 'pass')]);
-  keepCosts(LAB, [row('toy/A/one', 5, 'fail'), row('toy/A/two', 40, 'pass')]);
+  saveCosts(LAB, [row('toy/A/one', 500, 'pass'), row('toy/A/two', 30, 'pass')]);
+  saveCosts(LAB, [row('toy/A/one', 5, 'fail'), row('toy/A/two', 40, 'pass')]);
   expect([...readCosts(LAB)]).toEqual([
     ['toy/A/one', 500],
     ['toy/A/two', 40],

@@ -1,6 +1,6 @@
 import type { HistoryEntry } from '@lockstep/test-harness/trace';
 import { expect, test } from 'vitest';
-import { withCountersJoined, withoutBlinks } from '../src/failures/counters.ts';
+import { withCountersJoined, withoutTransientFlags } from '../src/failures/counters.ts';
 
 function change(name: string, before: string, after: string, more: Partial<HistoryEntry> = {}): HistoryEntry {
   return { kind: 'change', atUs: 1, node: 'n1', name, before, after, stack: [7], ...more };
@@ -27,7 +27,7 @@ test.each([
 
 test('a flag is left out if the same step clears it again, but not if a later step does', () => {
   const [set, clear] = [change('busy', 'false', 'true'), change('busy', 'true', 'false')];
-  expect(withoutBlinks([set, change('i', '0', '1'), clear])).toEqual([change('i', '0', '1')]);
-  expect(withoutBlinks([set, { ...clear, atUs: 2 }])).toHaveLength(2);
-  expect(withoutBlinks([set, clear, set])).toHaveLength(3);
+  expect(withoutTransientFlags([set, change('i', '0', '1'), clear])).toEqual([change('i', '0', '1')]);
+  expect(withoutTransientFlags([set, { ...clear, atUs: 2 }])).toHaveLength(2);
+  expect(withoutTransientFlags([set, clear, set])).toHaveLength(3);
 });

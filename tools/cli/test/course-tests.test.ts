@@ -1,4 +1,4 @@
-import { inDialect, otherLanguage } from '@lockstep/runs';
+import { adaptLabToDialect, otherLanguage } from '@lockstep/runs';
 import { discoverLabs, PACKAGE_LABS, type LabInfo } from '@lockstep/test-harness/runner';
 import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ const [labs, go] = [await discoverLabs(), await otherLanguage()];
 function inGo(name: string, edition: string): LabInfo {
   const [lab, dialect] = [findLab(labs, name), { id: 'go', edition, compiler: '' } as const];
   const sources = { name: '', root: '', files: new Map(), unread: new Map() };
-  return inDialect(
+  return adaptLabToDialect(
     { ...lab, courseTests: go.courseTests?.(lab, dialect, sources) },
     go,
     dialect,

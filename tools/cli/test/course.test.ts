@@ -8,7 +8,7 @@ import { isInEdition, packEdition } from '../src/commands/course/edition.ts';
 import { handoutText } from '../src/commands/course/handouts.ts';
 import { reportCourse } from '../src/commands/course/report.ts';
 import { projectTexts, SITE_WORKFLOW, workflowText } from '../src/commands/course/texts.ts';
-import { demandJobs } from '../src/commands/mr/demand-jobs.ts';
+import { requireMapReduce } from '../src/commands/mr/require-mapreduce.ts';
 import { scoringOf } from '../src/labs/course-scoring.ts';
 import { makeFolder, quietIo, ROOT } from './run-cli.ts';
 
@@ -137,8 +137,8 @@ describe('the package for the students of a course', () => {
   });
 
   test("explains why it can't run jobs without the MapReduce reference", () => {
-    expect(() => demandJobs(makeFolder())).toThrow('needs the reference MapReduce');
-    expect(() => demandJobs(ROOT)).not.toThrow();
+    expect(() => requireMapReduce(makeFolder())).toThrow('needs the reference MapReduce');
+    expect(() => requireMapReduce(ROOT)).not.toThrow();
   });
 });
 

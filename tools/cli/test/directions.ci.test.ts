@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { chooseCode } from '../src/code/choose-code.ts';
-import { lookCommand, type TestRequest } from '../src/testing/plan/prepare.ts';
+import { seedSearchCommand, type TestRequest } from '../src/testing/plan/prepare.ts';
 import { lockstep, makeFolder, quietIo, ROOT, writeFiles, type Outcome } from './run-cli.ts';
 
 /** Returns a function that tests a Zab with steps 1 to 3. Its part A also has tests of step 6. */
@@ -75,7 +75,7 @@ test.each([
 test('the command that tries new seeds keeps to the chosen package', async () => {
   const options = { impl: join(ROOT, 'tools/go/example'), seeds: 1, firstSeed: 1 } as TestRequest;
   const [chosen] = await chooseCode(await discoverLabs(), ['kvsrv1'], options);
-  expect(lookCommand(quietIo().io, chosen)).toContain(' test kvsrv --impl ');
+  expect(seedSearchCommand(quietIo().io, chosen)).toContain(' test kvsrv --impl ');
 });
 
 test("a target that the code's edition doesn't have is refused", async () => {

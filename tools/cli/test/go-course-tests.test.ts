@@ -1,4 +1,4 @@
-import { inDialect } from '@lockstep/runs';
+import { adaptLabToDialect } from '@lockstep/runs';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
 import { courseTests } from '../../go/src/course-tests.ts';
@@ -13,7 +13,7 @@ describe("MIT's tests", () => {
   test.each(YEARS.flatMap((edition) => labs.map((lab) => [lab.id, edition.name, lab, edition] as const)))(
     'of %s in %s each have a counterpart that runs, or a reason',
     (id, name, lab, edition) => {
-      const adapted = inDialect(lab, go, { id: 'go', edition: name, compiler: '' }, () => false);
+      const adapted = adaptLabToDialect(lab, go, { id: 'go', edition: name, compiler: '' }, () => false);
       const runnable = adapted.parts.flatMap(({ tests }) => tests.map((one) => one.id));
       const all = courseTests(id, edition, new Map());
       expect(all.flatMap(({ tests }) => tests).filter((one) => !runnable.includes(one))).toEqual([]);

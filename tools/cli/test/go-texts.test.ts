@@ -1,4 +1,11 @@
-import { describeAdvice, inDialect, listAdvice, otherLanguage, testsOf, usefulAdvice } from '@lockstep/runs';
+import {
+  describeAdvice,
+  adaptLabToDialect,
+  listAdvice,
+  otherLanguage,
+  testsOf,
+  usefulAdvice,
+} from '@lockstep/runs';
 import { discoverLabs, type Row } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { YEARS } from '../../go/src/years.ts';
@@ -11,7 +18,7 @@ test.each(YEARS)(
     const labs = (await discoverLabs()).filter(({ id }) =>
       ['mapreduce', 'raft', 'kv', 'shardkv'].includes(id),
     );
-    const tests = labs.flatMap((lab) => testsOf(inDialect(lab, go, dialect, () => false)));
+    const tests = labs.flatMap((lab) => testsOf(adaptLabToDialect(lab, go, dialect, () => false)));
     const foreign = [/TypeScript|onLeader|\b[a-z]\w+\(\)/, hasVersions ? /\bappends?\b/ : /\bversions?\b/];
     const wrong = tests.filter(({ title, about }) => foreign.some((word) => word.test(`${title} ${about}`)));
     expect(wrong.map(({ id }) => id)).toEqual([]);

@@ -1,4 +1,4 @@
-import { PastLimit } from '@lockstep/files';
+import { SizeLimitError } from '@lockstep/files';
 import { designIn } from '@lockstep/handouts/design';
 import { questionIn } from '@lockstep/handouts/question';
 import {
@@ -77,7 +77,7 @@ fuzz('a damaged step is printed, or refused at a limit', handouts, (handout) => 
       const printed = passages.flatMap((one = '') => plainBlocks(quietIo().io, one, 'README.md'));
       expect(printed).not.toContain('');
     } catch (error) {
-      if (!(error instanceof PastLimit)) throw error;
+      if (!(error instanceof SizeLimitError)) throw error;
     }
   }
 });

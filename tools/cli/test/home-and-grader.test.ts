@@ -1,5 +1,13 @@
 import { readGradingConfig } from '@lockstep/grader';
-import { engine, graderSeed, homeSeed, inDialect, otherLanguage, testsOf, toJson } from '@lockstep/runs';
+import {
+  engine,
+  graderSeed,
+  localSeed,
+  adaptLabToDialect,
+  otherLanguage,
+  testsOf,
+  toJson,
+} from '@lockstep/runs';
 import { discoverLabs, withCourseTerms, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import * as fc from 'fast-check';
 import { createHash } from 'node:crypto';
@@ -45,7 +53,7 @@ function drawVerdicts(salt: number) {
   vi.spyOn(engine, 'runJob').mockImplementation(async (job, onRow) => {
     const code = [job.implementation, ...Object.values(job.layers)].map(({ js }) => js).join();
     const rows = job.runs.map(({ test: id, seed }): Row => {
-      const number = SEEDS.includes(seed) ? homeSeed(SEEDS.indexOf(seed)) : seed;
+      const number = SEEDS.includes(seed) ? localSeed(SEEDS.indexOf(seed)) : seed;
       const [draw = 0] = createHash('sha256').update([salt, code, id, number].join()).digest();
       const { situations = {} } = testsOf(job.lab).find((one) => one.id === id) ?? {};
       const fails = draw < 64 && job.implementation.name !== 'worked solution';
@@ -183,10 +191,10 @@ test("in Go, a course's hidden tests get their share of a skipped part at home t
   const dialect = { id: 'go', edition: '2025', compiler: '' } as const;
   const points = (lab: LabInfo) =>
     testsOf(lab).flatMap(({ id, points }) => (id === secret.id ? [] : [[id, points]]));
-  const graded = inDialect(whole, go, dialect, (id) => id === secret.id);
-  const atHome = withoutHidden(inDialect(withHidden(kv, { H: 40 }), go, dialect, (id) => id === ''));
+  const graded = adaptLabToDialect(whole, go, dialect, (id) => id === secret.id);
+  const atHome = withoutHidden(adaptLabToDialect(withHidden(kv, { H: 40 }), go, dialect, (id) => id === ''));
   expect(points(atHome)).toEqual(points(graded));
-  expect(points(inDialect(kv, go, dialect, () => false))).not.toEqual(points(graded));
+  expect(points(adaptLabToDialect(kv, go, dialect, () => false))).not.toEqual(points(graded));
 });
 
 describe('"layers: own" means the log that the settings assign', () => {

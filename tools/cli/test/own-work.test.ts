@@ -5,9 +5,9 @@ import { basename, join, relative, resolve } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { makeRow } from '../../grader/test/helpers.ts';
 import { chooseCode } from '../src/code/choose-code.ts';
-import { findSuites, lookFor } from '../src/code/failure-source.ts';
+import { findSuites, resolveRecordedPath } from '../src/code/failure-source.ts';
 import { layerFolders } from '../src/code/layers.ts';
-import { findOwnWork, placeAmong, workAround } from '../src/code/own-work.ts';
+import { findOwnWork, placeAmong, enclosingSolution } from '../src/code/own-work.ts';
 import { showPass } from '../src/failures/show-pass.ts';
 import { findLab } from '../src/labs/choose.ts';
 import { UsageError } from '../src/terminal/exit.ts';
@@ -73,7 +73,7 @@ describe('the solution around the current folder', () => {
     ['flat', 'flat', ''],
   ])('is found from %s', (cwd, folder, lab) => {
     process.chdir(join(root, cwd));
-    expect(fromRoot(workAround(raft))).toBe(folder);
+    expect(fromRoot(enclosingSolution(raft))).toBe(folder);
     const place = placeAmong(labs);
     expect([place?.lab, place?.within?.part].join(' ').trim()).toBe(lab);
   });
@@ -83,7 +83,7 @@ describe('the solution around the current folder', () => {
     ...['.', 'libs/raft/src', 'docs'].map((folder) => join(ROOT, folder)),
   ])("isn't taken for granted in folder %#", (cwd) => {
     process.chdir(cwd);
-    expect([workAround(raft), placeAmong(labs)]).toEqual([undefined, undefined]);
+    expect([enclosingSolution(raft), placeAmong(labs)]).toEqual([undefined, undefined]);
   });
 });
 
@@ -95,10 +95,10 @@ test("a course's untouched starter doesn't displace a solution in Go, but work i
     return read.ok ? [...read.sources.files.keys()].map((path) => basename(path)) : [];
   };
   process.chdir(root);
-  expect([workAround(raft), findOwnWork(raft)]).toEqual(['src', 'src']);
+  expect([enclosingSolution(raft), findOwnWork(raft)]).toEqual(['src', 'src']);
   expect(await filesIn()).toEqual(['go.mod', 'raft.go']);
   writeFiles(root, { 'work/raft/raft.ts': idleRaft() });
-  expect(workAround(raft)).toBe('work/raft');
+  expect(enclosingSolution(raft)).toBe('work/raft');
   expect(await filesIn()).toContain('raft.ts');
 });
 
@@ -156,14 +156,14 @@ test.each([
   '.lockstep/failures/a.what-if.json',
 ])('%s may have been written from higher up, so its code is found there', (file) => {
   const root = makeFolder({ 'mine/raft.ts': '' });
-  expect(lookFor('mine', join(root, 'project', file))).toBe(join(root, 'mine'));
+  expect(resolveRecordedPath('mine', join(root, 'project', file))).toBe(join(root, 'mine'));
 });
 
 test("a failure's code and suites aren't looked for outside its repository", () => {
   const root = makeFolder({ 'mine/raft.ts': '', 'hidden.ts': '', 'project/.git/HEAD': '' });
   const file = join(root, 'project/results/failures/a.json');
   const failure = { suites: ['hidden.ts'], test: { id: 'raft/H/one', title: '', about: '' } };
-  expect(lookFor('mine', file)).toBeUndefined();
+  expect(resolveRecordedPath('mine', file)).toBeUndefined();
   expect(() => findSuites(failure, file, [])).toThrow("hidden.ts, which wasn't found");
 });
 

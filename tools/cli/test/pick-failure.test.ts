@@ -8,7 +8,7 @@ import { earlyReport, LastFailures } from '../src/testing/explaining/last-failur
 import { whileRecording } from '../src/testing/explaining/early-verdict.ts';
 import type { SuiteRun } from '../src/testing/plan/prepare.ts';
 import { runSuite, type AwaitRuns } from '../src/testing/running/run-suite.ts';
-import { firstUnwritten } from '../src/testing/explaining/unwritten.ts';
+import { firstUnimplementedPart } from '../src/testing/explaining/unimplemented.ts';
 import { showCauses } from '../src/testing/explaining/causes.ts';
 import type { TestReport } from '../src/testing/report/suite-report.ts';
 import { showSuite } from '../src/testing/report/suite-table.ts';
@@ -179,16 +179,16 @@ describe('the first part that is not written', () => {
 
   test('hides the tests of later parts', () => {
     const rows = [unwritten('raft/A/one'), failing('raft/A/two', '1', 5), unwritten('raft/B/three')];
-    expect(firstUnwritten(LAB, rows)).toEqual({ part: 'A', later: PARTS.B });
+    expect(firstUnimplementedPart(LAB, rows)).toEqual({ part: 'A', later: PARTS.B });
   });
 
   test('is not a part in which a test passes', () => {
-    expect(firstUnwritten(LAB, [passing('raft/A/one'), unwritten('raft/A/two')])).toBeUndefined();
+    expect(firstUnimplementedPart(LAB, [passing('raft/A/one'), unwritten('raft/A/two')])).toBeUndefined();
   });
 
   test('is not a part that merely fails', () => {
     expect(
-      firstUnwritten(
+      firstUnimplementedPart(
         LAB,
         PARTS.A.map(({ id }) => failing(id, '1', 5)),
       ),
@@ -196,7 +196,7 @@ describe('the first part that is not written', () => {
   });
 
   test('hides nothing if it is the last part', () => {
-    expect(firstUnwritten(LAB, [passing('raft/A/one'), unwritten('raft/B/three')])).toBeUndefined();
+    expect(firstUnimplementedPart(LAB, [passing('raft/A/one'), unwritten('raft/B/three')])).toBeUndefined();
   });
 });
 

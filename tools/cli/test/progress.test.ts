@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Io } from '../src/terminal/io.ts';
-import { Progress, whileSaying } from '../src/terminal/progress.ts';
+import { Progress, withStatusMessage } from '../src/terminal/progress.ts';
 import { quietIo } from './run-cli.ts';
 
 let lines: string[] = [];
@@ -30,7 +30,7 @@ test.each([
   [6000, ['compiling (5 s)']],
   [50_000, ['compiling (5 s)']],
 ])('work that takes %i ms prints %j', async (ms, printed) => {
-  const work = whileSaying(io, 'compiling', new Promise((resolve) => setTimeout(resolve, ms)));
+  const work = withStatusMessage(io, 'compiling', new Promise((resolve) => setTimeout(resolve, ms)));
   await vi.advanceTimersByTimeAsync(60_000);
   await work;
   expect(lines).toEqual(printed);

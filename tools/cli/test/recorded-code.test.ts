@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { keepCode } from '../src/code/recorded-code.ts';
+import { saveFailedCode } from '../src/code/recorded-code.ts';
 import { makeFolder } from './run-cli.ts';
 
 /** A folder of failures that is full: `0.json` failed longest ago, `39.json` last. */
@@ -17,7 +17,7 @@ function fullFolder(): { failures: string; code: string } {
 }
 
 function fail(failures: string, hash: string): void {
-  keepCode(failures, { bundle: { name: 'raft', hash, js: '', map: '' }, layers: {} });
+  saveFailedCode(failures, { bundle: { name: 'raft', hash, js: '', map: '' }, layers: {} });
 }
 
 test('code that fails again counts as new, so older code is deleted first', () => {

@@ -130,7 +130,7 @@ describe('--to', () => {
     const from = folderWith();
     const to = join(from, 'import.csv');
     await write('csv', from, to);
-    vi.spyOn(programs, 'readNote').mockReturnValueOnce(undefined);
+    vi.spyOn(programs, 'readCachedJson').mockReturnValueOnce(undefined);
     await expect(write('csv', from, to)).resolves.toBe(0);
   });
 

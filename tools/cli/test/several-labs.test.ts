@@ -2,7 +2,7 @@ import { discoverLabs, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { findBegun } from '../src/code/begun.ts';
+import { findStartedLabs } from '../src/code/started-labs.ts';
 import { suiteReportSchema } from '../src/testing/report/suite-report.ts';
 import { idleRaft, lockstep, makeFolder } from './run-cli.ts';
 
@@ -114,6 +114,6 @@ test.each([
   [{ pattern: 'crash-at-each-call' }, ['shardkv']],
   [{ part: 'D' }, ['raft']],
 ])("the choice %j finds these labs in a Go repository, by Go's own tests: %j", async (choice, ids) => {
-  const found = await findBegun(await discoverLabs(), join(REPO_ROOT, 'tools/go/example'), choice);
+  const found = await findStartedLabs(await discoverLabs(), join(REPO_ROOT, 'tools/go/example'), choice);
   expect([...found.keys()]).toEqual(ids);
 });

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { findStop, stopFolder } from '../src/labs/documents.ts';
 import { findHandout, readSteps } from '../src/labs/handout-order.ts';
 import { designBlocks, hintsOf, printHint, printSteps } from '../src/labs/step-text.ts';
-import { speech } from '../src/language/translate.ts';
+import { localizerFor } from '../src/language/translate.ts';
 import { fitSample } from '../src/terminal/code-sample.ts';
 import { fitted } from '../src/terminal/fitted.ts';
 import { plainBlocks } from '../src/terminal/markdown.ts';
@@ -48,7 +48,7 @@ describe.each(['en', 'zh-CN'] as const)('at 80 columns, in %s', (language) => {
     expect(steps.length).toBeGreaterThan(2);
     for (const step of steps) {
       const quiet = quietIo(COLUMNS);
-      const io = { ...quiet.io, ...speech(language) };
+      const io = { ...quiet.io, ...localizerFor(language) };
       printSteps(io, lab, [step], findStop(io, stopFolder(lab), step.id));
       const [shown, visible] = [lettersOf(quiet.said.join('')), lettersOf(visiblePart(step))];
       const hidden = [...step.text.matchAll(FOLD)].flatMap(([, text = '']) => phrasesOf(text));

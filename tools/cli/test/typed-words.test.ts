@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { shellWord } from '../src/terminal/shell.ts';
 import { wordsOf } from '../src/terminal/options.ts';
-import { demandUnix } from '../src/system/real-processes.ts';
+import { requireUnix } from '../src/system/real-processes.ts';
 
 describe('what people type', () => {
   test.each([
@@ -18,7 +18,7 @@ describe('what people type', () => {
   });
 
   test('real processes are refused on Windows, with an alternative', () => {
-    expect(() => demandUnix('win32')).toThrow('use WSL');
-    expect(() => demandUnix('darwin')).not.toThrow();
+    expect(() => requireUnix('win32')).toThrow('use WSL');
+    expect(() => requireUnix('darwin')).not.toThrow();
   });
 });

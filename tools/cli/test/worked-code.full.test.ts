@@ -1,5 +1,5 @@
 import { makeGrading, NO_CONFIG } from '@lockstep/grader';
-import { engine, inDialect, otherLanguage, ReferenceShelf, testsOf } from '@lockstep/runs';
+import { engine, adaptLabToDialect, otherLanguage, ReferenceCache, testsOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { needGo } from '../../go/test/example.ts';
@@ -15,7 +15,7 @@ async function verdictIn(lab: LabInfo): Promise<string> {
   const {
     plans: [plan],
   } = await makeGrading({ labs: [lab], read: NO_CONFIG, seeds: 1, withSuites: loadSuites });
-  const check = new SeedCheck(engine, new ReferenceShelf(engine, labs), buildWorked);
+  const check = new SeedCheck(engine, new ReferenceCache(engine, labs), buildWorked);
   const verdicts = plan && (await check.verdicts(plan, [{ test: testsOf(lab)[0]?.id ?? '', seed: '1' }]));
   return verdicts?.[0]?.status ?? 'unchecked';
 }
@@ -34,7 +34,7 @@ test.for([
   'a seed of %s in the edition of %s is checked with the verdict "%s"',
   async ([id, edition, verdict], context) => {
     needGo(context);
-    const lab = inDialect(
+    const lab = adaptLabToDialect(
       findLab(labs, id),
       await otherLanguage(),
       { id: 'go', edition, compiler: '' },

@@ -11,7 +11,7 @@ import { openReceipts } from './backup/receipts.ts';
 import { Recorder } from './backup/recorder.ts';
 import { serveBackups } from './backup/service.ts';
 import { loadDynamo, loadKv, loadLog, loadRaft, loadShardKv } from './code.ts';
-import { markOutdated, readBehind, startOnSoundDisk, storeBehind } from './disks/damaged.ts';
+import { markOutdated, readPeersAhead, startOnSoundDisk, storePeersAhead } from './disks/damaged.ts';
 import { fence } from './disks/fence.ts';
 import { identityOf } from './disks/identity.ts';
 import { joinGroup } from './disks/join.ts';
@@ -24,7 +24,7 @@ import {
   ClusterRefused,
   type ClientAddress,
   type FrontEndSettings,
-  type News,
+  type ChildMessage,
   type Recovery,
   type ServerSettings,
   type Settings,
@@ -46,7 +46,7 @@ const LOOK_EVERY_MS = 50;
 const CLOCK_DRIFT_BOUND = 0.05;
 
 /** The process that started this part of the cluster. */
-export interface Starter extends Pick<ParentProcess<News>, 'send'> {
+export interface Starter extends Pick<ParentProcess<ChildMessage>, 'send'> {
   /**
    * Registers a cleanup function. An embedded cluster needs it, because its process keeps running after the cluster
    * stops.
@@ -151,8 +151,8 @@ function reportFailure(parent: Starter, write: () => void): void {
 
 function copyChecksOf(id: NodeId, directory: string, parent: Starter): CopyChecks {
   return {
-    behind: readBehind(directory),
-    storeBehind: (peers) => reportFailure(parent, () => storeBehind(directory, peers)),
+    behind: readPeersAhead(directory),
+    storeBehind: (peers) => reportFailure(parent, () => storePeersAhead(directory, peers)),
     outdated: (witness) => {
       const reason = `${directory} is an old copy: ${witness} has seen later writes of ${id}`;
       try {
@@ -165,7 +165,7 @@ function copyChecksOf(id: NodeId, directory: string, parent: Starter): CopyCheck
 }
 
 /** The node stops only if the refused peers leave it no majority. Otherwise one of them could stop the cluster. */
-function newsOfRefused({ id, place }: ServerSettings, servers: readonly NodeId[]): News {
+function newsOfRefused({ id, place }: ServerSettings, servers: readonly NodeId[]): ChildMessage {
   if (2 * servers.length < place.group.servers.length) return { kind: 'recovery', step: 'upgrade', servers };
   const reason =
     `${id} can't join ${servers.join(', ')}, whose Lockstep is older than 1.9.0. Stop all nodes, upgrade them, ` +
@@ -322,7 +322,7 @@ async function listen(frontEnd: FrontEnd, { host, port }: ClientAddress): Promis
 }
 
 /** Polls `look`, and sends the parent the first result and every change. */
-function reportChanges(parent: Starter, look: () => News): void {
+function reportChanges(parent: Starter, look: () => ChildMessage): void {
   let told = '';
   const sendIfChanged = (): void => {
     const news = look();

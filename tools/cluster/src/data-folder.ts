@@ -5,13 +5,13 @@ import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '@lockstep/api';
 import { writeWhole } from '@lockstep/files';
 import { SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
-import { mayFound } from './backup/founding.ts';
+import { mayBootstrap } from './backup/bootstrap.ts';
 import { findParts } from './backup/parts.ts';
-import { checkRestored, type Restored } from './backup/restore.ts';
+import { checkRestored, type RestoredBackup } from './backup/restore.ts';
 import { isReference, logThatWrote } from './disks/written-by.ts';
 import { lockFolder, MANIFEST } from './folder-lock.ts';
-import { founding, readMembership, type Membership } from './groups/membership.ts';
-import { ClusterRefused, OtherCode, type BackupKind } from './messages.ts';
+import { initialMembership, readMembership, type Membership } from './groups/membership.ts';
+import { ClusterRefused, CodeMismatchError, type BackupKind } from './messages.ts';
 import { withNamedLog, type StoredManifest } from './migrations/manifest-without-log.ts';
 
 /** The format version of the manifest. */
@@ -43,7 +43,7 @@ export interface Manifest extends ClusterIdentity {
 export class DataFolder {
   readonly path: string;
   /** The backups that the cluster was restored from, if any. */
-  readonly restored: Restored;
+  readonly restored: RestoredBackup;
   /** The groups, if this is a sharded store. */
   readonly membership: Membership;
   readonly #lock: DirectoryLock;
@@ -77,7 +77,7 @@ export class DataFolder {
     const lock = await lockFolder(folder);
     try {
       const parts = await findParts(path);
-      if (parts.last === undefined && mayFound(path) && !existsSync(join(path, MANIFEST)))
+      if (parts.last === undefined && mayBootstrap(path) && !existsSync(join(path, MANIFEST)))
         throw new ClusterRefused(
           `${folder} has no backup yet, because "restore" or "standby" didn't finish there. Run that command ` +
             'again. For an empty cluster, choose another folder with --data.',
@@ -88,7 +88,7 @@ export class DataFolder {
       const first = isCurrent ? { ...identity, groups: changed.founded } : identity;
       const restored = checkRestored(path, parts, kindOf(first.groups ?? 1));
       await checkManifest(path, folder, first, restored.files.length);
-      const membership = changed ?? founding(first.groups ?? 1);
+      const membership = changed ?? initialMembership(first.groups ?? 1);
       return new DataFolder(path, lock, await SocketFolder.open(path), { restored, membership });
     } catch (error) {
       await lock.release();
@@ -142,7 +142,7 @@ async function checkManifest(
     const message =
       `${folder} was created with ${before[differing]}, not ${now[differing]}. Start it as before to keep its ` +
       `data. ${adviceOn(differing, found)}${elsewhere}`;
-    throw differing === 'code' ? new OtherCode(message, found.code) : new ClusterRefused(message);
+    throw differing === 'code' ? new CodeMismatchError(message, found.code) : new ClusterRefused(message);
   }
   const { backups: needed = 0 } = found;
   if (backups < needed)

@@ -1,11 +1,11 @@
 import type { Supervisor, SupervisorOptions } from '@lockstep/host';
 import { startPart } from './child.ts';
-import { ClusterRefused, type News, type Settings } from './messages.ts';
+import { ClusterRefused, type ChildMessage, type Settings } from './messages.ts';
 
-type PartOptions = Omit<SupervisorOptions<News>, 'program'>;
+type PartOptions = Omit<SupervisorOptions<ChildMessage>, 'program'>;
 
 /** Runs all parts of a cluster in this process. They start quickly, but crash together. */
-export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'end'> {
+export class InProcessSupervisor implements Pick<Supervisor<Settings, ChildMessage>, 'start' | 'end'> {
   readonly #options: PartOptions;
   readonly #failed: (error: Error) => void;
   readonly #open = new Map<string, (() => unknown)[]>();
@@ -40,7 +40,7 @@ export class Embedded implements Pick<Supervisor<Settings, News>, 'start' | 'end
         if (this.#isClosed || hasEnded) void close();
         else this.#open.getOrInsert(id, []).push(close);
       };
-      const send = (news: News): void => {
+      const send = (news: ChildMessage): void => {
         if (!this.#isOver) this.#options.received(id, news);
       };
       startPart(given, { send, opened, diskFailed }).catch(diskFailed).finally(resolve);

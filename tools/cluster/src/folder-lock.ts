@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { DiskError } from '@lockstep/api';
 import { closeToOthers, isTemporaryName, messageOf } from '@lockstep/files';
 import { isLockName, lockDirectory, type DirectoryLock } from '@lockstep/host';
-import { FOUNDING_FILE } from './backup/founding.ts';
+import { BOOTSTRAP_FILE } from './backup/bootstrap.ts';
 import { ClusterRefused } from './messages.ts';
 import { markUnfinishedRestore } from './migrations/unfinished-first-part.ts';
 
@@ -18,7 +18,7 @@ const STICKY = 0o1000;
 export async function isNewFolder(folder: string): Promise<boolean> {
   const names = await readdir(folder).catch(() => []);
   const isData = (name: string): boolean =>
-    [MANIFEST, FOUNDING_FILE].includes(name) ||
+    [MANIFEST, BOOTSTRAP_FILE].includes(name) ||
     name.startsWith('restored-') ||
     existsSync(join(folder, name, 'disk'));
   return !names.some(isData);

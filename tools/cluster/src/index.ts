@@ -19,6 +19,6 @@ export type { DiskFault, FaultControls, FaultOrder } from './faults/orders.ts';
 export type { ClientAddress, Reads, Recovery, ReplicaGroup, ShardMove } from './messages.ts';
 export { topologyOf } from './machines.ts';
 export type { Size, Topology } from './machines.ts';
-export { ClusterRefused, FRONT_END, OtherCode } from './messages.ts';
-export type { Ending } from '@lockstep/host';
+export { ClusterRefused, FRONT_END, CodeMismatchError } from './messages.ts';
+export type { ProcessExit } from '@lockstep/host';
 export { explainDispute } from './disks/disputes.ts';

@@ -125,7 +125,7 @@ export type Recovery =
   | { readonly step: 'resumed' | 'lost' | 'agreement' | 'election' | 'rejoined' };
 
 /** The messages that a process sends to its parent. */
-export type News =
+export type ChildMessage =
   /** A server's view of its role and leader. It is sent at startup and on every change. */
   | {
       readonly kind: 'status';
@@ -160,7 +160,7 @@ export class ClusterRefused extends Error {
 }
 
 /** A folder's data was written by other code. */
-export class OtherCode extends ClusterRefused {
+export class CodeMismatchError extends ClusterRefused {
   /** The sources of that code, by lab. */
   readonly code: BackupKind['code'];
 

@@ -4,7 +4,7 @@ import { loadKv, loadLog, loadShardKv } from './code.ts';
 import { GroupChanges } from './groups/changes.ts';
 import { NO_VERSION, Shards } from './groups/shards.ts';
 import { cutOff } from './intercept-calls.ts';
-import type { FrontEndSettings, News, Sharding } from './messages.ts';
+import type { FrontEndSettings, ChildMessage, Sharding } from './messages.ts';
 import { Clerks, REQUEST_TIMEOUT_MS } from './redis/clerks.ts';
 import { KvStrings } from './redis/kv-strings.ts';
 import { LogLists } from './redis/log-lists.ts';
@@ -39,7 +39,7 @@ export interface OpenStore {
 export async function openStore(
   running: RunningHost,
   settings: FrontEndSettings,
-  send: (news: News) => void,
+  send: (news: ChildMessage) => void,
 ): Promise<OpenStore> {
   const { code, sharding, servers, maxBytes } = settings;
   if (sharding !== undefined) return openSharded(running, settings, sharding, send);
@@ -80,7 +80,7 @@ async function openSharded(
   running: RunningHost,
   settings: FrontEndSettings,
   sharding: Sharding,
-  send: (news: News) => void,
+  send: (news: ChildMessage) => void,
 ): Promise<OpenStore> {
   const { host } = running;
   const { code, maxBytes, isSpread } = settings;

@@ -1,10 +1,10 @@
 import { runAsChild } from '@lockstep/host';
 import { startPart } from './child.ts';
 import { TakenFaults } from './faults/faulty-files.ts';
-import { ClusterRefused, type News, type Settings } from './messages.ts';
+import { ClusterRefused, type ChildMessage, type Settings } from './messages.ts';
 
 /** The entry point of every cluster process. */
-runAsChild<Settings, News>(async (settings, parent) => {
+runAsChild<Settings, ChildMessage>(async (settings, parent) => {
   try {
     await startPart(settings, {
       send: (news) => parent.send(news),

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { NodeId } from '@lockstep/api';
-import { Supervisor, type Ending, type SupervisorOptions } from '@lockstep/host';
+import { Supervisor, type ProcessExit, type SupervisorOptions } from '@lockstep/host';
 import {
   bundleOf,
   IS_CHECKOUT,
@@ -8,12 +8,12 @@ import {
   type Bundle,
   type Program,
 } from '@lockstep/test-harness/runner';
-import { endFounding, mayFound } from './backup/founding.ts';
+import { endBootstrap, mayBootstrap } from './backup/bootstrap.ts';
 import { DataFolder } from './data-folder.ts';
 import { LostDisks } from './disks/lost.ts';
 import { PausedServers } from './disks/paused.ts';
 import { isReference } from './disks/written-by.ts';
-import { Embedded } from './embedded.ts';
+import { InProcessSupervisor } from './embedded.ts';
 import type { FaultControls } from './faults/orders.ts';
 import { runningGroups } from './groups/membership.ts';
 import {
@@ -31,7 +31,7 @@ import {
   ClusterRefused,
   type ClientAddress,
   type FrontEndSettings,
-  type News,
+  type ChildMessage,
   type ProcessSettings,
   type Reads,
   type Recovery,
@@ -94,7 +94,7 @@ export interface ClusterEvents {
   /** The number of commands answered so far, and of connected clients. */
   answered?(commands: number, clients: number): void;
   /** A process has exited and will be restarted. */
-  died?(id: NodeId, ending: Ending): void;
+  died?(id: NodeId, ending: ProcessExit): void;
   /** A server has lost its disk. It rejoins with an empty one after the next election. */
   diskLost?(id: NodeId): void;
   /** A server of a user's Dynamo has lost its disk, so it isn't started. */
@@ -117,7 +117,7 @@ export interface Leader {
 export type ClusterOutcome =
   | { readonly end: 'stopped' }
   /** A process keeps crashing, and the cluster can't serve without it. */
-  | { readonly end: 'failed'; readonly id: NodeId; readonly ending: Ending };
+  | { readonly end: 'failed'; readonly id: NodeId; readonly ending: ProcessExit };
 
 /** The program that every cluster process runs. */
 export const CLUSTER_PROGRAM: Program = {
@@ -264,7 +264,7 @@ const RESTART_AFTER_MS = 1_000;
 /** One run of a cluster, until its last process has exited. */
 class ClusterRun {
   readonly #options: RunClusterOptions;
-  readonly #processes: Supervisor<Settings, News> | Embedded;
+  readonly #processes: Supervisor<Settings, ChildMessage> | InProcessSupervisor;
   /** The settings of every process, including those of past and future groups. */
   readonly #settings: readonly Settings[];
   /** The groups that run now. */
@@ -272,9 +272,9 @@ class ClusterRun {
   /** How often each process has exited since its last message. */
   readonly #failedStarts = new Map<NodeId, number>();
   /** The last status of each server that is up. */
-  readonly #statuses = new Map<NodeId, Extract<News, { readonly kind: 'status' }>>();
+  readonly #statuses = new Map<NodeId, Extract<ChildMessage, { readonly kind: 'status' }>>();
   /** The latest counts from each process that accepts clients. */
-  readonly #answered = new Map<NodeId, Extract<News, { readonly kind: 'answered' }>>();
+  readonly #answered = new Map<NodeId, Extract<ChildMessage, { readonly kind: 'answered' }>>();
   readonly #paused = new PausedServers();
   readonly #lostDisks: LostDisks;
   readonly #topology: Topology;
@@ -292,7 +292,7 @@ class ClusterRun {
     this.#options = options;
     this.#topology = topology;
     const { events } = options;
-    const processOptions: Omit<SupervisorOptions<News>, 'program'> = {
+    const processOptions: Omit<SupervisorOptions<ChildMessage>, 'program'> = {
       restartAfterMs: RESTART_AFTER_MS,
       received: (id, news) => this.#note(id, news),
       started: (id, pid) => events?.started?.(id, pid),
@@ -301,10 +301,10 @@ class ClusterRun {
     const whole = options.machines === undefined ? topology.groups : [];
     this.#lostDisks = new LostDisks(options.data, whole, options.system === 'dynamo');
     if (program === undefined) {
-      this.#processes = new Embedded(processOptions, this.#outcome.reject);
+      this.#processes = new InProcessSupervisor(processOptions, this.#outcome.reject);
       return;
     }
-    const processes = new Supervisor<Settings, News>({ program, ...processOptions });
+    const processes = new Supervisor<Settings, ChildMessage>({ program, ...processOptions });
     options.takesFaults?.({
       signal: (id, signal) => processes.signal(id, signal),
       order: (id, order) => processes.send(id, order),
@@ -345,7 +345,7 @@ class ClusterRun {
       if (isRunning === before.includes(group)) continue;
       for (const settings of this.#settings.filter(({ id }) => group.servers.includes(id))) {
         if (isRunning) this.#start(settings);
-        else if (this.#processes instanceof Embedded) void this.#processes.stop(settings.id);
+        else if (this.#processes instanceof InProcessSupervisor) void this.#processes.stop(settings.id);
         else this.#processes.signal(settings.id, 'SIGKILL');
       }
       this.#options.events?.group?.(group, isRunning);
@@ -362,7 +362,7 @@ class ClusterRun {
         return {
           ...settings,
           hasLostDisk: this.#lostDisks.mustReplace(id, place.group),
-          mayFound: mayFound(data),
+          mayFound: mayBootstrap(data),
         };
       if (code[system]?.source === 'reference' || !this.#lostDisks.mustStayDown(id, place.group))
         return settings;
@@ -374,7 +374,7 @@ class ClusterRun {
     );
   }
 
-  #noteEnd(id: NodeId, ending: Ending): boolean {
+  #noteEnd(id: NodeId, ending: ProcessExit): boolean {
     if (!this.#shouldRun(id)) return false;
     this.#failedStarts.set(id, (this.#failedStarts.get(id) ?? 0) + 1);
     this.#paused.note(id);
@@ -433,7 +433,7 @@ class ClusterRun {
     }
   }
 
-  #note(id: NodeId, news: News): void {
+  #note(id: NodeId, news: ChildMessage): void {
     const { events } = this.#options;
     // A server that reports one of these steps hasn't started yet.
     if (news.kind !== 'recovery' || !['damaged', 'paused'].includes(news.step)) this.#failedStarts.delete(id);
@@ -466,7 +466,7 @@ class ClusterRun {
   #noteStarted(id: NodeId): void {
     this.#lostDisks.noteStarted(id);
     const servers = this.#settings.filter((each) => each.role === 'server' && this.#shouldRun(each.id));
-    if (servers.every((server) => this.#lostDisks.hasStarted(server.id))) endFounding(this.#options.data);
+    if (servers.every((server) => this.#lostDisks.hasStarted(server.id))) endBootstrap(this.#options.data);
   }
 
   #sumOf(what: 'commands' | 'clients'): number {

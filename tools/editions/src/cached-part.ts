@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { cachedBuild } from '../../../test-harness/runner/src/bundle/program-cache.ts';
 
 /** What a build made, and the files that it read, relative to the repository's root. */
-export interface Made<Value> {
+export interface BuildOutput<Value> {
   readonly value: Value;
   readonly inputs: readonly string[];
 }
@@ -23,7 +23,10 @@ const TOOLS = [
  *
  * @param name must cover everything that affects the value, except for the inputs.
  */
-export async function cachedPart<Value>(name: string, make: () => Promise<Made<Value>>): Promise<Value> {
+export async function cachedPart<Value>(
+  name: string,
+  make: () => Promise<BuildOutput<Value>>,
+): Promise<Value> {
   const path = await cachedBuild(`package-${name}`, async () => {
     const { value, inputs } = await make();
     return { code: JSON.stringify(value), inputs: [...TOOLS, ...inputs] };

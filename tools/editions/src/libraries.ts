@@ -8,7 +8,7 @@ import { globSync, mkdtempDisposableSync, readdirSync, readFileSync } from 'node
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join, posix, relative, resolve, sep } from 'node:path';
-import { cachedPart, type Made } from './cached-part.ts';
+import { cachedPart, type BuildOutput } from './cached-part.ts';
 import { writeNotices } from './notices.ts';
 
 /** Each file in this folder is one import path of the package, such as `lockstep/raft`. */
@@ -55,7 +55,7 @@ export async function compileLibraries(target: string): Promise<void> {
 async function compile(
   root: string,
   typed: readonly string[],
-): Promise<Made<{ files: LibraryFile[]; notices: Notice[] }>> {
+): Promise<BuildOutput<{ files: LibraryFile[]; notices: Notice[] }>> {
   const entriesIn = (folder: string): string[] =>
     readdirSync(join(root, folder)).flatMap((name) => (name.endsWith('.ts') ? [`./${folder}/${name}`] : []));
   const [common, systems] = [entriesIn(EXPORTS), entriesIn(`${EXPORTS}/systems`)];

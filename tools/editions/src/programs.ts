@@ -21,7 +21,7 @@ import { PAGE_PROGRAM } from '@lockstep/viewer';
 import { readIndex } from '../../../test-harness/runner/src/bundle/kept-output.mjs';
 import { BUILD_PROGRAM, labProgram } from '../../../test-harness/runner/src/bundle/programs.ts';
 import { bundleCommandLine } from '../../cli/bin/checkout.mjs';
-import { cachedPart, type Made } from './cached-part.ts';
+import { cachedPart, type BuildOutput } from './cached-part.ts';
 import { compileLibraries } from './libraries.ts';
 import { writeNotices } from './notices.ts';
 
@@ -47,7 +47,7 @@ export async function makePrograms(root: string, ids?: readonly string[]): Promi
 }
 
 async function makeCommandLine(): Promise<
-  Made<{ files: [name: string, text: string][]; notices: Notice[] }>
+  BuildOutput<{ files: [name: string, text: string][]; notices: Notice[] }>
 > {
   const { files, inputs, metafile } = await bundleCommandLine({
     minifyWhitespace: true,

@@ -16,13 +16,13 @@ import { LABS, solutionFor } from './labs/index.ts';
 import { UNLISTED, type Rule } from './rules.ts';
 import { describeChanges, ownFiles } from './source/course-files.ts';
 import { filesToHandIn, ownFilesOf } from './source/own-files.ts';
-import { hasBegun } from './source/skeleton.ts';
+import { isLabStarted } from './source/skeleton.ts';
 import { programsOf, type Solution } from './source/solution.ts';
 
 /** Go, as a language of submissions. */
 export const go: Language = {
   yearNamed: (name) => findYear(name)?.name,
-  hasBegun: ({ id }, { files }) => hasBegun(id, files),
+  hasBegun: ({ id }, { files }) => isLabStarted(id, files),
   isUntestable: ({ id }, { files }) => LABS.get(id)?.isUntestable?.(files) ?? false,
   yearsOf({ id }, { files }) {
     const solution = solutionFor(id, files);

@@ -1,7 +1,7 @@
 import type { Year } from './years.ts';
 
 /** What a solution must be able to do before a test can tell anything about it. Each includes those before it. */
-export type Ability = 'elect' | 'commit' | 'persist' | 'snapshot';
+export type Capability = 'elect' | 'commit' | 'persist' | 'snapshot';
 
 /** How a test applies to a solution of MIT's lab. */
 export type Rule =
@@ -11,7 +11,7 @@ export type Rule =
        * - `safety`: a safety violation, a panic or a deadlock costs them. Slow progress and high costs are advice.
        */
       readonly use: 'counts' | 'safety';
-      readonly needs: Ability;
+      readonly needs: Capability;
       /** The first year in which MIT has the test. Before that, only safety counts. */
       readonly since?: number;
       /** The test's situations happen inside the Go program, where we can't see them. */

@@ -1,7 +1,7 @@
 /* One record for each year of MIT's course. Other files read its fields, and only rules.ts compares their numbers. */
 
 /** The identifiers in some Go files. A method that they declare is also there as `Name()`. */
-export type Words = ReadonlySet<string>;
+export type Identifiers = ReadonlySet<string>;
 
 /** How a year tests MapReduce. */
 export interface MapReduceTester {
@@ -40,9 +40,9 @@ export interface Year {
   readonly name: string;
   readonly calendarYears: readonly number[];
   /** Recognizes the tester in Raft's package. The latest year that matches wins. */
-  readonly isTester: (tester: Words) => boolean;
+  readonly isTester: (tester: Identifiers) => boolean;
   /** For a Raft without its tester: true if it could have been written for this year. */
-  readonly fits: (own: Words) => boolean;
+  readonly fits: (own: Identifiers) => boolean;
   /** Code that fits several years gets the one with the lowest number. */
   readonly preference: number;
   /** The minor version of Go to assume without a go.mod. */

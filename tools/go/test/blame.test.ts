@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { doubtAbout } from '../src/source/blame.ts';
+import { reasonToDoubtErrors } from '../src/source/blame.ts';
 import { missingDebugPrints } from '../src/source/debug-prints.ts';
 
 const FILES = new Map([
@@ -29,26 +29,28 @@ describe('a compile error', () => {
     ['tester: m.CommandIndex undefined', "Lockstep's version"],
     [at('Persister redeclared\n\traft/lockstep_persister.go:9:6: other declaration'), "Lockstep's version"],
   ])('is in doubt if it says %s', (errors, reason) => {
-    expect(doubtAbout(errors, FILES)).toContain(reason);
+    expect(reasonToDoubtErrors(errors, FILES)).toContain(reason);
   });
 
   it.each(['undefined: index', 'undefined: call', 'undefined: ErrNoKey', 'syntax error: unexpected }'])(
     "is the student's if it says %s",
-    (error) => expect(doubtAbout(at(error), FILES)).toBeUndefined(),
+    (error) => expect(reasonToDoubtErrors(at(error), FILES)).toBeUndefined(),
   );
 
   it("is the student's if it names a package that the submission has", () => {
     const files = new Map([...FILES, ['raftapi/raftapi.go', 'package raftapi\n']]);
-    expect(doubtAbout(at('*Raft does not implement raftapi.Raft'), files)).toBeUndefined();
+    expect(reasonToDoubtErrors(at('*Raft does not implement raftapi.Raft'), files)).toBeUndefined();
   });
 
   it("is in doubt if a name of the tester's is missing, whatever the import is called", () => {
     const files = new Map([...FILES, ['mr/worker.go', 'package mr\nimport rf "course/raft"\n']]);
-    expect(doubtAbout('mr/worker.go:3:1: undefined: rf.Timeout', files)).toContain('raft/raft_test.go');
+    expect(reasonToDoubtErrors('mr/worker.go:3:1: undefined: rf.Timeout', files)).toContain(
+      'raft/raft_test.go',
+    );
   });
 
   it("is in doubt if single files lack a name of the course's skeleton", () => {
-    expect(doubtAbout(at('undefined: ErrNoKey'), new Map())).toContain("weren't handed in");
+    expect(reasonToDoubtErrors(at('undefined: ErrNoKey'), new Map())).toContain("weren't handed in");
   });
 });
 

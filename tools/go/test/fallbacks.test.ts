@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nextFallbacks } from '../src/source/fallbacks.ts';
-import { ported } from '../src/source/other-systems.ts';
+import { portToWasm } from '../src/source/other-systems.ts';
 import { replacedPackage } from '../src/source/replacements.ts';
 import { NO_FALLBACKS } from '../src/source/workspace.ts';
 
@@ -29,7 +29,7 @@ describe('after a compile error', () => {
 
 it("chooses Linux's files for WebAssembly, by their names and by their constraints", () => {
   const files = { 'a_linux.go': '', 'a_wasm.go': '', 'b.go': '//go:build unix && !wasip1\n// linux' };
-  expect(Object.fromEntries(ported(Object.entries(files)))).toEqual({
+  expect(Object.fromEntries(portToWasm(Object.entries(files)))).toEqual({
     'a_linux_wasip1.go': '',
     'b.go': '//go:build wasip1 && !never\n// linux',
   });
@@ -37,12 +37,12 @@ it("chooses Linux's files for WebAssembly, by their names and by their constrain
 
 it("prefers a package's files for browsers, unless they call JavaScript", () => {
   const files = { 'a_js.go': '', 'b.go': '// +build linux aix\n// +build !js', 'c.go': '// +build js plan9' };
-  expect(Object.fromEntries(ported(Object.entries(files)))).toEqual({
+  expect(Object.fromEntries(portToWasm(Object.entries(files)))).toEqual({
     'a_js_wasip1.go': '',
     'b.go': '// +build linux aix\n// +build !wasip1',
     'c.go': '// +build wasip1 plan9',
   });
-  const calling = ported(Object.entries({ ...files, 'a_js.go': 'import "syscall/js"' }));
+  const calling = portToWasm(Object.entries({ ...files, 'a_js.go': 'import "syscall/js"' }));
   expect(calling).toContainEqual(['b.go', '// +build wasip1 aix\n// +build !js']);
 });
 

@@ -3,11 +3,11 @@ import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { KeptProgram } from '../src/build/kept.ts';
+import { CachedProgram } from '../src/build/cached-program.ts';
 
 let version = '';
-const kept = (code: string, isForRaces = false, main = '// Raft'): KeptProgram =>
-  new KeptProgram(
+const kept = (code: string, isForRaces = false, main = '// Raft'): CachedProgram =>
+  new CachedProgram(
     new Map([
       ['main.go', main],
       ['solution/raft.go', code],

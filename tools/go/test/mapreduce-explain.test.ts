@@ -2,10 +2,11 @@ import type { Fact, Finding } from '@lockstep/test-harness/explain';
 import type { Violation } from '@lockstep/test-harness/suite';
 import { describe, expect, it } from 'vitest';
 import { explainJob } from '../src/labs/mapreduce/explain.ts';
-import type { Deed, Details, Seen } from '../src/labs/mapreduce/steps.ts';
+import type { ProcessAction, Details, JobObservation } from '../src/labs/mapreduce/steps.ts';
 import { broken, say } from '../src/labs/mapreduce/words.ts';
 
-type Step = Partial<Omit<Deed, 'kind'>> & Details & { readonly step: Deed['kind']; readonly pid?: number };
+type Step = Partial<Omit<ProcessAction, 'kind'>> &
+  Details & { readonly step: ProcessAction['kind']; readonly pid?: number };
 
 /** The deeds of one worker, which may be several processes. `written` is what it writes to a file. */
 type Story = readonly (Step | { readonly written: string; readonly file: string })[];
@@ -22,7 +23,7 @@ const MAPS: Story = [map('a'), ...write('mr-a'), map('b'), ...write('mr-b')];
 
 /** Explains a job whose inputs a and b both have the key k, and whose output lacks it. */
 function findingsOn(story: Story, failure: Partial<Violation> = {}): Finding[] {
-  const all: Seen[] = [{ kind: 'job', inputs: { a: 'k', b: 'k' } }];
+  const all: JobObservation[] = [{ kind: 'job', inputs: { a: 'k', b: 'k' } }];
   let task = -1;
   for (const one of story) {
     if ('written' in one) all.push({ kind: 'written', file: one.file, data: one.written, task });
@@ -31,7 +32,13 @@ function findingsOn(story: Story, failure: Partial<Violation> = {}): Finding[] {
     const text = say('deed', { node: one.step, what: one.path ?? '' });
     all.push({ kind: 'deed', pid: 1, task, text, ...one });
   }
-  const facts = all.map((seen, i): Fact<Seen> => ({ kind: 'seen', node: 'w1', atMs: i, event: i, seen }));
+  const facts = all.map((seen, i): Fact<JobObservation> => ({
+    kind: 'seen',
+    node: 'w1',
+    atMs: i,
+    event: i,
+    seen,
+  }));
   const group = ['a', 'b'].map((input) => ({ input, value: input }));
   const lead = { kind: 'key', key: 'k', paths: [], group };
   const violation = { kind: 'safety', property: 'output', message: '', lead, ...failure } as const;
@@ -112,7 +119,7 @@ describe('the report on a stuck MapReduce in Go', () => {
       if (typeof one === 'string')
         return { ...stamp, kind: 'sent', to: 'coordinator', scope: '', method: 'Ask', reply: { value: one } };
       return { ...stamp, kind: 'seen', seen: { kind: 'deed', text: say('continues', {}), ...one } };
-    }) as Fact<Seen>[];
+    }) as Fact<JobObservation>[];
     const violation = { kind: 'liveness', property: 'job completion', message: '', lead } as const;
     const rest = { endMs: 100, timers: [], disks: new Map(), servers: [], settings: {} };
     return explainJob({ facts, violation, ...rest })
@@ -141,7 +148,7 @@ it("shows the idle worker's last call if a MapReduce in Go has no parallelism", 
   const facts = [
     { kind: 'sent', node: 'w2', atMs: 1, event: 1, to: 'coordinator', scope: '', method: 'Ask' },
     { kind: 'seen', node: 'w1', atMs: 2, event: 2, seen },
-  ] as Fact<Seen>[];
+  ] as Fact<JobObservation>[];
   const lead = { kind: 'phase', name: 'Reduce' };
   const violation = { kind: 'budget', property: 'no parallelism', message: '', lead } as const;
   const [found] = explainJob({

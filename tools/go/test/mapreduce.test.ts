@@ -3,7 +3,7 @@ import { yearNamed } from '../src/years.ts';
 import { wordCount } from '../src/labs/mapreduce/applications.ts';
 import { Folder } from '../src/labs/mapreduce/folder.ts';
 import { findMapReduce } from '../src/labs/mapreduce/solution.ts';
-import { hasBegun } from '../src/source/skeleton.ts';
+import { isLabStarted } from '../src/source/skeleton.ts';
 
 function folderWith(year: number, outputs: Readonly<Record<string, string>>): Folder {
   const tester = yearNamed(year).mapReduce ?? expect.unreachable();
@@ -74,7 +74,7 @@ it.each([
   const files = new Map([
     ['src/mapreduce/common_map.go', `package mapreduce\nfunc doMap(job string) {${body}}`],
   ]);
-  expect(hasBegun('mapreduce', files)).toBe(isBegun);
+  expect(isLabStarted('mapreduce', files)).toBe(isBegun);
 });
 
 it.each([

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { earlyRegistrations } from '../src/source/registrations.ts';
-import { edited, tokensOf } from '../src/source/tokens.ts';
+import { applyEdits, tokensOf } from '../src/source/tokens.ts';
 
 const file = (call: string): string => `package p\nfunc Start() {\n${call}\n}\n`;
 const rewritten = (text: string): string =>
-  edited(text, earlyRegistrations(tokensOf(text), new Set(['Op', 'next'])));
+  applyEdits(text, earlyRegistrations(tokensOf(text), new Set(['Op', 'next'])));
 
 it.each([
   'Op{}',

@@ -1,5 +1,5 @@
 /* Renames everything in a solution that MIT leaves to the student. */
-import { tokensOf, edited } from '../src/source/tokens.ts';
+import { tokensOf, applyEdits } from '../src/source/tokens.ts';
 import { planted, type Edit } from './example.ts';
 
 const LANGUAGE = `_ init break case chan const continue default defer else for func go goto if import interface
@@ -49,6 +49,6 @@ export async function renaming(edits: readonly Edit[], alsoKept = ''): Promise<E
         /^"[A-Z][\w.]+"$/.test(text) && text.match(/\w+/g)?.every((word) => callable.has(word));
       return { at, length: text.length, text: isName || isMethodOfRpc ? text.replace(/\w+/g, rename) : text };
     });
-    return [source, edited(source, changes), path];
+    return [source, applyEdits(source, changes), path];
   });
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { describeDraft } from '../src/source/drafts.ts';
-import { blanksIn, hasBegun } from '../src/source/skeleton.ts';
+import { stubsIn, isLabStarted } from '../src/source/skeleton.ts';
 
 const BLANK = `package kvraft
 type Op struct {
@@ -23,7 +23,7 @@ test.each([
   ['was rewritten with other names', 'package kvraft\nfunc (s *Store) Command() {}', true],
   ['belongs to another lab', 'package raft', false],
 ])('tells whether a store that %s is begun', (_, text, isBegun) => {
-  expect(hasBegun('kv', new Map([['src/kvraft/server.go', text]]))).toBe(isBegun);
+  expect(isLabStarted('kv', new Map([['src/kvraft/server.go', text]]))).toBe(isBegun);
 });
 
 const CALL = 'func (c *Clerk) ask() { c.Call("KVServer.Get") }';
@@ -42,7 +42,7 @@ test.each([
   ['no Submit that a store leaves unused', RSM, 'kv/B/basic', []],
   ["nothing of a later part's work", CONTROLLER, 'shardkv/A/join', []],
 ])('the blanks of a test include %s', (_, text, id, expected) => {
-  const needed = blanksIn(new Map([['a.go', text]])).filter(({ tests }) => new RegExp(tests).test(id));
+  const needed = stubsIn(new Map([['a.go', text]])).filter(({ tests }) => new RegExp(tests).test(id));
   expect(needed.map(({ name, place }) => `${name} ${place}`)).toEqual(expected);
 });
 

@@ -4,7 +4,7 @@ import { LATEST } from '../src/years.ts';
 import { solutionFor } from '../src/labs/index.ts';
 import { findRaft } from '../src/labs/raft/solution.ts';
 import { usualFolders, type Solution } from '../src/source/solution.ts';
-import { addedMethods, besidesPersister } from '../src/source/persister.ts';
+import { addedMethods, extraPersisterDeclarations } from '../src/source/persister.ts';
 import { makeWorkspace } from '../src/source/workspace.ts';
 
 const MAKE = 'package raft\nfunc Make(a, b, c, d T) R {}\n';
@@ -48,8 +48,10 @@ describe('a Go submission', () => {
     ].join('\n');
     const theirs = lines.replace(/^-/gm, '');
     const others = 'func Make(p *Persister) { MakePersister().Save(nil) }';
-    expect(besidesPersister(theirs, [others, 'func f() { rf.persist() }'])).toBe(lines.replace(/^-.*/gm, ''));
-    expect(besidesPersister(theirs, [others])).toBeUndefined();
+    expect(extraPersisterDeclarations(theirs, [others, 'func f() { rf.persist() }'])).toBe(
+      lines.replace(/^-.*/gm, ''),
+    );
+    expect(extraPersisterDeclarations(theirs, [others])).toBeUndefined();
   });
 
   it.each([

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { runSimulation } from '../../../test-harness/simulator/src/node/index.ts';
 import type { ScriptWorld } from '../../../test-harness/simulator/src/suite/index.ts';
 import { toyRun } from '../../../test-harness/simulator/test/world/toy.ts';
-import { currentLookOn, freshGoRun, type GoRun } from '../src/run/judging.ts';
+import { pendingGetStateOn, freshGoRun, type GoRun } from '../src/run/judging.ts';
 import { Watchdog } from '../src/run/watchdog.ts';
 
 /** Returns the second in which a call that blocks from the start is reported. */
@@ -72,7 +72,7 @@ test('the time of a deadlock counts from the call that never returns, however of
 test('a test that waits for a blocked GetState goes on even if the next call blocks at once', () => {
   const run = freshGoRun();
   run.blocked.set('s0', 1);
-  const look = currentLookOn(run, 's0');
+  const look = pendingGetStateOn(run, 's0');
   expect(look.hasReturned()).toBe(false);
   run.blocked.set('s0', 2);
   expect(look.hasReturned()).toBe(true);

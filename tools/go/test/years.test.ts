@@ -5,7 +5,7 @@ import { go } from '../src/index.ts';
 import { LABS, solutionFor } from '../src/labs/index.ts';
 import { rules } from '../src/labs/raft/rules.ts';
 import { UNLISTED } from '../src/rules.ts';
-import { isTesters } from '../src/source/solution.ts';
+import { isTesterFile } from '../src/source/solution.ts';
 import { AS_IN_2016, AS_IN_2020, AS_IN_2021, AS_IN_2024, AS_IN_2026 } from './earlier-years.ts';
 import { planted, type Edit } from './example.ts';
 
@@ -51,10 +51,10 @@ describe('the year', () => {
 
 it('a file that imports "testing" belongs to the student, unless it builds on the tester', () => {
   const head = 'package raft\nimport "testing"\n';
-  expect(isTesters('raft/util.go', `${head}var quiet = testing.Testing()`)).toBe(false);
-  expect(isTesters('raft/util.go', `${head}func (c *config) dump(t *testing.T) {}`)).toBe(true);
-  expect(isTesters('raft/demo.go', 'func Demo(c *config) {\nc.net = labrpc.MakeNetwork()\n}')).toBe(true);
-  expect(isTesters('raft/raft.go', 'func f(c *config) {\n// labrpc.MakeNetwork()\n}')).toBe(false);
+  expect(isTesterFile('raft/util.go', `${head}var quiet = testing.Testing()`)).toBe(false);
+  expect(isTesterFile('raft/util.go', `${head}func (c *config) dump(t *testing.T) {}`)).toBe(true);
+  expect(isTesterFile('raft/demo.go', 'func Demo(c *config) {\nc.net = labrpc.MakeNetwork()\n}')).toBe(true);
+  expect(isTesterFile('raft/raft.go', 'func f(c *config) {\n// labrpc.MakeNetwork()\n}')).toBe(false);
 });
 
 it.each([...LABS].filter(([, own]) => own.parts === undefined))(

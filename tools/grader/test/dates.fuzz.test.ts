@@ -8,9 +8,9 @@ import {
   isDate,
   localOffsetIn,
   parseExtension,
-  parseMoment,
+  parseDateTime,
   withPlainDates,
-} from '../src/time/moments.ts';
+} from '../src/time/date-times.ts';
 
 const DUE_MS = Date.UTC(2026, 9, 1, 21, 59);
 const zones = fc.constantFrom('Z', '+05:30', 'Europe/Berlin', 'America/Sao_Paulo', 'Pacific/Apia');
@@ -32,7 +32,7 @@ fuzz(
   'a damaged date is refused, or gives a time that we can print',
   fc.tuple(damagedText(written, WORDS), zones),
   ([{ text }, zone]) => {
-    const times = [parseMoment(text, zone, DUE_MS), parseExtension(text, { zone, dueMs: DUE_MS })];
+    const times = [parseDateTime(text, zone, DUE_MS), parseExtension(text, { zone, dueMs: DUE_MS })];
     for (const ms of times.filter((one) => one !== undefined))
       expect(formatTime(ms, zone)).toMatch(/\d-\d\d-\d\d /);
     if (times[1] !== undefined) expect(isDate(text)).toBe(true);
@@ -49,7 +49,7 @@ fuzz(
   fc.tuple(digits(9999, 4), digits(13, 2), digits(32, 2), digits(23, 2), digits(60, 2)),
   ([year, month, day, hour, minute]) => {
     const text = `${year}-${month}-${day} ${hour}:${minute}:00 UTC`;
-    const ms = parseMoment(text, 'Europe/Berlin');
+    const ms = parseDateTime(text, 'Europe/Berlin');
     if (ms !== undefined) expect(formatUtc(ms)).toBe(text);
   },
 );
@@ -58,6 +58,6 @@ fuzz(
   'a time that we print is read as the same time',
   fc.tuple(fc.nat(4e9), fc.constantFrom('Z', '+05:30', '-08:00')),
   ([seconds, offset]) => {
-    expect(parseMoment(formatTime(seconds * 1000, offset), 'Asia/Tokyo')).toBe(seconds * 1000);
+    expect(parseDateTime(formatTime(seconds * 1000, offset), 'Asia/Tokyo')).toBe(seconds * 1000);
   },
 );

@@ -1,4 +1,4 @@
-import { jobBase, ReferenceShelf, type Engine } from '@lockstep/runs';
+import { jobBase, ReferenceCache, type Engine } from '@lockstep/runs';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { applyBug, parseBug } from '@lockstep/test-harness/load';
@@ -98,7 +98,7 @@ describe('the examples in examples/submissions', () => {
     const built = await buildSources({ ...read.sources, files: applyBug(bug, read.sources.files) }, lab);
     if (!built.ok) throw new Error(built.message);
     const runs = [{ test: bug.caughtBy ?? '', seed: '1' }];
-    const reference = await new ReferenceShelf(engine, all).load(lab);
+    const reference = await new ReferenceCache(engine, all).load(lab);
     const { rows } = await runJob(
       { ...jobBase({ ...reference, bundle: built.bundle }), runs },
       () => undefined,

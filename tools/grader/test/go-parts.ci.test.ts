@@ -1,4 +1,4 @@
-import { inDialect, otherLanguage } from '@lockstep/runs';
+import { adaptLabToDialect, otherLanguage } from '@lockstep/runs';
 import { discoverLabs, type LabInfo } from '@lockstep/test-harness/runner';
 import assert from 'node:assert/strict';
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -50,7 +50,7 @@ test.each<[LabConfig, Record<string, number>]>([
     const [plan] = (await makeToyGrading([await labNamed('shardkv')], { labs: { shardkv: config } })).plans;
     assert(plan !== undefined);
     const dialect = { id: 'go', edition: '2025', compiler: '' } as const;
-    const { parts } = inDialect(plan.lab, await otherLanguage(), dialect, () => false, plan.choose);
+    const { parts } = adaptLabToDialect(plan.lab, await otherLanguage(), dialect, () => false, plan.choose);
     expect(Object.fromEntries(parts.map((part) => [part.id, total([part])]))).toEqual(expected);
     expect(total(plan.lab.parts)).toBe(total(parts));
   },
@@ -71,7 +71,7 @@ test.each<[LabConfig, Record<string, number>]>([
   const [plan] = (await makeToyGrading([await labNamed('kv')], { labs: { kv: config } })).plans;
   assert(plan !== undefined);
   const dialect = { id: 'go', edition: '2025', compiler: '' } as const;
-  const { parts } = inDialect(plan.lab, await otherLanguage(), dialect, () => false, plan.choose);
+  const { parts } = adaptLabToDialect(plan.lab, await otherLanguage(), dialect, () => false, plan.choose);
   expect(parts.map((part) => [part.id, total([part])])).toEqual(Object.entries(expected));
   expect(total(plan.lab.parts)).toBe(total(parts));
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { parse } from 'yaml';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { BadGrading, gradingSchema, makeGrading, readGradingConfig, type Grading } from '../src/index.ts';
+import { GradingError, gradingSchema, makeGrading, readGradingConfig, type Grading } from '../src/index.ts';
 import { makeLab, makeTest, ToyClass } from './helpers.ts';
 
 const LAB = makeLab([makeTest('toy/A/one', 10), makeTest('toy/A/two', 5), makeTest('toy/A/three', 5)]);
@@ -169,7 +169,7 @@ describe('grading.yaml', () => {
     ['late: { due: tomorrow }', 'valid due date'],
     ['late: { due: 2026-10-01T23:59:00 }', 'valid due date'],
   ])('refuses %j in a sentence', async (text, message) => {
-    await expect(gradingOf(text)).rejects.toThrow(BadGrading);
+    await expect(gradingOf(text)).rejects.toThrow(GradingError);
     await expect(gradingOf(text)).rejects.toThrow(message);
   });
 

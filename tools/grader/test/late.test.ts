@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lateness } from '../src/index.ts';
-import { needOf, spendDays } from '../src/time/term-needs.ts';
+import { lateDayNeedOf, spendDays } from '../src/time/term-needs.ts';
 
 const HOUR = 3_600_000;
 const POLICY = { dueMs: 0, zone: 'Z', graceMinutes: 10, freeDays: 2, penaltyPerDay: 25, lastDay: 5 };
@@ -60,7 +60,7 @@ test("the term's allowance saves all that it can, and is never wasted, in any mi
           ...policy,
           ...(unit ? { freeHours: free } : { freeDays: own.freeDays + free }),
         });
-      const [spent = 0] = spendDays(needOf(using(0), policy, unit), left).values();
+      const [spent = 0] = spendDays(lateDayNeedOf(using(0), policy, unit), left).values();
       expect(using(spent).factor).toBe(using(left).factor);
       expect(spent > 0).toBe(using(left).factor > using(0).factor);
     },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseExtension, parseMoment, withPlainDates } from '../src/time/moments.ts';
+import { parseExtension, parseDateTime, withPlainDates } from '../src/time/date-times.ts';
 
 const iso = (ms: number | undefined): string | undefined =>
   ms === undefined ? undefined : new Date(ms).toISOString();
@@ -22,7 +22,7 @@ describe('a submission time', () => {
     ['jueves, 1 de enero de 2026, 20:30', '2026-01-01T18:30:00.000Z'],
     ['2026年10月2日 星期五 09:14', '2026-10-02T07:14:00.000Z'],
   ])("%s is parsed, in the course's zone by default", (text, expected) => {
-    expect(iso(parseMoment(text, '+02:00'))).toBe(expected);
+    expect(iso(parseDateTime(text, '+02:00'))).toBe(expected);
   });
 
   test.each([
@@ -37,7 +37,7 @@ describe('a submission time', () => {
     '3 Foo 2026 09:14',
     '',
   ])('%j is rejected', (text) => {
-    expect(parseMoment(text, 'Z')).toBeUndefined();
+    expect(parseDateTime(text, 'Z')).toBeUndefined();
   });
 
   test('takes the order of day and month from the rest of its column', () => {

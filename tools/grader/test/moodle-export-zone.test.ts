@@ -1,7 +1,7 @@
 /* The course is in New York, and its work was due on 5 January at 23:59. The teacher's profile may be elsewhere. */
 import { utimesSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { exportResults, type Exported, type ExportInput, type Results } from '../src/index.ts';
+import { exportResults, type ExportedFile, type ExportInput, type Results } from '../src/index.ts';
 import { ToyClass } from './helpers.ts';
 
 const NOW = '2027-01-09T15:00:00-05:00';
@@ -31,7 +31,7 @@ interface Line {
 }
 
 /** Exports into a worksheet that was saved at this time. */
-function exported(lines: readonly Line[], savedAt = NOW, more: Partial<ExportInput> = {}): Exported {
+function exported(lines: readonly Line[], savedAt = NOW, more: Partial<ExportInput> = {}): ExportedFile {
   const rows = lines.map(({ status = 'Submitted for grading', handedIn = '-', grade = '', gradedAt }, i) => {
     const modified = gradedAt === undefined ? '-' : `2027-01-09 ${gradedAt}`;
     return `Participant ${i + 1},S${i + 1},"${status}",${grade},15,Yes,${handedIn},${modified}`;
@@ -89,7 +89,7 @@ describe('late work', () => {
 });
 
 describe('our own import', () => {
-  function regrade(...times: string[]): Exported {
+  function regrade(...times: string[]): ExportedFile {
     const { history = [] } = exported([{}, {}, {}], '2027-01-09T14:30:00-05:00');
     return exported(
       times.map((gradedAt) => ({ grade: 15, gradedAt })),

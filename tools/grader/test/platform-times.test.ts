@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { readRoster } from '../src/read/lists/roster.ts';
-import { meantColumns } from '../src/read/lists/unused-columns.ts';
+import { likelyGraderColumns } from '../src/read/lists/unused-columns.ts';
 import { readTable } from '../src/formats/tables.ts';
 import type { GradingConfig } from '../src/index.ts';
 import { rowOf, ToyClass } from './helpers.ts';
@@ -20,7 +20,7 @@ function grade(lists: readonly string[], more: Partial<GradingConfig> = {}) {
 /** Lists the columns of the first list that would stop the grader. */
 function unreadColumns(): string[] {
   const file = toy.in('list0.csv');
-  return meantColumns(readTable(file, { known: [] }), readRoster(file).columns, false);
+  return likelyGraderColumns(readTable(file, { known: [] }), readRoster(file).columns, false);
 }
 
 describe('on Blackboard', () => {

@@ -1,4 +1,4 @@
-import { ReferenceShelf, testsOf } from '@lockstep/runs';
+import { ReferenceCache, testsOf } from '@lockstep/runs';
 import { expect, test } from 'vitest';
 import { scoreLab, type ScoringOptions } from '../src/index.ts';
 import { ScriptedEngine, TOY, type Script } from './helpers.ts';
@@ -7,7 +7,7 @@ const failsTwo: Script = ({ test: id }) => (id === 'toy/A/two' ? 'fail' : 'pass'
 
 async function score(script: Script, more: Partial<ScoringOptions> = {}): ReturnType<typeof scoreLab> {
   const engine = new ScriptedEngine([TOY], script);
-  const references = new ReferenceShelf(engine, [TOY]);
+  const references = new ReferenceCache(engine, [TOY]);
   const seeds = { seedsOf: () => 2, seedAt: (_: string, index: number) => String(index) };
   return scoreLab(engine, await references.load(TOY), {
     tests: testsOf(TOY),

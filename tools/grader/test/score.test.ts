@@ -1,7 +1,7 @@
 import {
   assess,
   graderSeed,
-  homeSeed,
+  localSeed,
   scoreBroken,
   secretSeed,
   wilson95,
@@ -234,7 +234,7 @@ describe('seeds', () => {
         "fdf0d31b97bb4048",
       ]
     `);
-    expect([0, 1, 2].map(homeSeed)).toEqual(['1', '2', '3']);
+    expect([0, 1, 2].map(localSeed)).toEqual(['1', '2', '3']);
   });
 
   test('derived from a secret are 64 bits long, repeatable, and different for each test and secret', () => {

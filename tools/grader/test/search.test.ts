@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { renderStudentPage } from '../src/publish/export/student-pages.tsx';
-import { BadGrading, renderReport } from '../src/index.ts';
+import { GradingError, renderReport } from '../src/index.ts';
 import type { FolderGrade, GradingConfig, TestResult } from '../src/index.ts';
 import { makeLab, makeTest, makeToyGrading, rowOf, ScriptedEngine, ToyClass } from './helpers.ts';
 
@@ -111,6 +111,6 @@ describe('a search in a grading', () => {
 
   test('is refused for a lab without random scenarios', async () => {
     const { searched: _, ...plain } = LAB;
-    await expect(makeToyGrading([plain], { labs: SEARCH })).rejects.toThrow(BadGrading);
+    await expect(makeToyGrading([plain], { labs: SEARCH })).rejects.toThrow(GradingError);
   });
 });

@@ -1,6 +1,6 @@
 import { graderSeed } from '@lockstep/runs';
 import { describe, expect, test, vi } from 'vitest';
-import { allowanceOf } from '../src/run/allowance.ts';
+import { cpuBudgetOf } from '../src/run/cpu-budget.ts';
 import { exportResults } from '../src/index.ts';
 import type { BuildWorked } from '../src/run/seed-check.ts';
 import {
@@ -137,6 +137,6 @@ describe('the CPU allowance', () => {
       [TOY, { ...TOY, dialect: { id: 'go', edition: '2026', compiler: '' } }],
       config,
     );
-    expect(grading.plans.map((plan) => allowanceOf(plan, grading) / 1000)).toEqual(seconds);
+    expect(grading.plans.map((plan) => cpuBudgetOf(plan, grading) / 1000)).toEqual(seconds);
   });
 });

@@ -7,9 +7,9 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { copySources, exportResults, findSubmissions, type Baseline } from '../src/index.ts';
-import { fingerprintsOf, printsOfFile, scan } from '../src/similarity/fingerprints.ts';
+import { fingerprintsOf, fingerprintsOfFile, scan } from '../src/similarity/fingerprints.ts';
 import { findMatches } from '../src/similarity/matches.ts';
-import { groupsOf, Rings } from '../src/similarity/rings.ts';
+import { groupsOf, DisjointSets } from '../src/similarity/rings.ts';
 import type { Files } from '../src/similarity/tokens.ts';
 import { disguised, DISGUISES } from './disguises.ts';
 import { makeToyGrading, ScriptedEngine, TOY, ToyClass, type How } from './helpers.ts';
@@ -33,9 +33,9 @@ test('a file is parsed again only for another text, name or window', () => {
   for (const text of [code, `while (a) ${code}`])
     for (const path of ['a.ts', 'a.go'])
       for (const window of [1, 4]) {
-        const prints = printsOfFile(path, text, window);
+        const prints = fingerprintsOfFile(path, text, window);
         expect(new Set(prints.all)).toEqual(fingerprintsOf(scan(new Map([[path, text]])), window));
-        expect(printsOfFile(path, text, window)).toBe(prints);
+        expect(fingerprintsOfFile(path, text, window)).toBe(prints);
       }
 });
 
@@ -119,7 +119,7 @@ describe('code that much of the class shares', () => {
         const own = range(1000 * (i + 1));
         return Uint32Array.from(i < copies ? [...range(0), ...own.slice(0, added)] : own);
       });
-      const rings = new Rings<number>();
+      const rings = new DisjointSets<number>();
       const { matches } = findMatches(all, [], () => false);
       for (const { student, other } of matches) rings.join(student, other);
       expect(rings.of(0).toSorted((a, b) => a - b)).toEqual([...Array(copies).keys()]);

@@ -47,7 +47,7 @@ export function withLayers(
 }
 
 /** A file that the user has picked. */
-export interface Picked {
+export interface PickedFile {
   readonly path: string;
   readonly size: number;
   read(): Promise<Uint8Array>;
@@ -74,7 +74,7 @@ export interface OpenedWork {
  * @throws an error with a message for the user.
  */
 export async function readWork(
-  picked: readonly Picked[],
+  picked: readonly PickedFile[],
   lab: WantedLab,
   layers: readonly WantedLab[] = [],
 ): Promise<OpenedWork> {
@@ -111,7 +111,7 @@ function folderOf({ id, entry }: WantedLab, paths: readonly string[]): string {
   throw new Error(`There are several files called ${entry}: ${entries}. Open one folder.`);
 }
 
-async function collect(picked: readonly Picked[]): Promise<ReturnType<SourceCollector['finish']>> {
+async function collect(picked: readonly PickedFile[]): Promise<ReturnType<SourceCollector['finish']>> {
   const [only] = picked;
   const isArchive = picked.length === 1 && only !== undefined && /\.zip$/i.test(only.path);
   const collector = new SourceCollector(isArchive ? 'archive' : 'folder');
@@ -127,7 +127,7 @@ async function collect(picked: readonly Picked[]): Promise<ReturnType<SourceColl
 }
 
 async function unzip(
-  file: Picked,
+  file: PickedFile,
   wants: (path: string, size: number) => boolean,
 ): Promise<(readonly [path: string, bytes: Uint8Array])[]> {
   if (file.size > INGEST_LIMITS.archiveBytes)

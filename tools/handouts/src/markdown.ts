@@ -1,5 +1,5 @@
 /* Splits a handout into marked's tokens. Marked recurses for each level, and is quadratic in a paragraph's length. */
-import { PastLimit } from '@lockstep/files';
+import { SizeLimitError } from '@lockstep/files';
 import { Lexer, type Marked, type Token, type TokensList } from 'marked';
 
 /** The limits on a handout's Markdown. */
@@ -26,7 +26,7 @@ class LimitedLexer extends Lexer {
   #nested<T>(lex: () => T): T {
     const { depth } = MARKDOWN_LIMITS;
     if (this.#depth > depth)
-      throw new PastLimit(`Markdown is nested more than ${depth} levels deep, the limit for a handout.`);
+      throw new SizeLimitError(`Markdown is nested more than ${depth} levels deep, the limit for a handout.`);
     this.#depth += 1;
     const tokens = lex();
     this.#depth -= 1;
@@ -34,11 +34,11 @@ class LimitedLexer extends Lexer {
   }
 }
 
-/** Does what `marked.lexer` does, but throws {@link PastLimit} instead of overflowing the stack or taking hours. */
+/** Does what `marked.lexer` does, but throws {@link SizeLimitError} instead of overflowing the stack or taking hours. */
 export function tokensOf(markdown: string, marked: Marked): Token[] {
   const { paragraphCharacters: limit } = MARKDOWN_LIMITS;
   const paragraphs = markdown.replace(PICTURE, '').split(/\n[ \t\r]*\n/);
   if (paragraphs.some(({ length }) => length > limit))
-    throw new PastLimit(`A paragraph has more than ${limit} characters, the limit for a handout.`);
+    throw new SizeLimitError(`A paragraph has more than ${limit} characters, the limit for a handout.`);
   return new LimitedLexer(marked.defaults).lex(markdown);
 }

@@ -12,18 +12,18 @@ import { includesStep } from './steps.ts';
 import {
   counts,
   evidenceOf,
-  factOf,
+  factKey,
   keyOf,
   lastTested,
   type Evidence,
   type Finding,
   type StoredRun,
-  type Tested,
-  type Ticks,
+  type CodeVersion,
+  type PassedIds,
 } from './stored-runs.ts';
 
 export { COUNTING_SEEDS, counts, keyOf, runOfTicks, runsThatMatter, runsToRenew } from './stored-runs.ts';
-export type { StoredRun, Tested, Ticks } from './stored-runs.ts';
+export type { StoredRun, CodeVersion, PassedIds } from './stored-runs.ts';
 
 /** A step, as far as progress depends on it. */
 export interface PlannedStep {
@@ -64,7 +64,7 @@ export interface TestProgress<Run extends StoredRun = StoredRun> extends Finding
 }
 
 /** An earlier step's failure, which keeps a step from being done. */
-export interface Setback {
+export interface BlockingFailure {
   readonly earlier: string;
   /** The first of that step's tests that fails. */
   readonly test: string;
@@ -84,7 +84,7 @@ export type StepState = 'open' | 'failing' | 'void' | 'held' | 'unchecked' | 'pa
 export interface StepProgress {
   readonly state: StepState;
   /** One for each earlier step that fails, if the state is `held`. */
-  readonly setbacks: readonly Setback[];
+  readonly setbacks: readonly BlockingFailure[];
 }
 
 /** Points, without any rounding. */
@@ -103,9 +103,9 @@ export interface Progress<Run extends StoredRun = StoredRun> extends Score {
   /** By id, for each part. */
   readonly parts: ReadonlyMap<string, Score>;
   /** All that has ever passed. A later failure takes nothing away from this. */
-  readonly passed: Ticks;
+  readonly passed: PassedIds;
   /** The steps and parts to show with a tick: they have passed, and aren't known to fail since. */
-  readonly done: Omit<Ticks, 'tests'>;
+  readonly done: Omit<PassedIds, 'tests'>;
   /** The steps that the learner has moved past, and that have never passed. They wait until the end. */
   readonly skipped: readonly string[];
   readonly deductions: readonly Deduction[];
@@ -127,7 +127,7 @@ type Tests = Progress['tests'];
 export function progressOf<Run extends StoredRun>(
   plan: Plan,
   runs: readonly Run[],
-  current: Tested,
+  current: CodeVersion,
 ): Progress<Run> {
   const evidence = evidenceOf(runs);
   const now = evidence.get(keyOf(current));
@@ -187,26 +187,27 @@ function passesOwnTests(plan: Plan, step: PlannedStep, facts: Facts): boolean {
   const tests = testsOfStep(plan, step);
   // Otherwise a step without tests would pass together with the step before it.
   const forStep = step.tests.length === 0 ? step.id : '';
-  return tests.length > 0 && tests.every((test) => facts.has(factOf('passed', test, forStep)));
+  return tests.length > 0 && tests.every((test) => facts.has(factKey('passed', test, forStep)));
 }
 
 function passesOn(plan: Plan, step: PlannedStep, facts: Facts): boolean {
-  const isChecked = ({ tests }: NeededStep): boolean => tests.every((id) => facts.has(factOf('checked', id)));
+  const isChecked = ({ tests }: NeededStep): boolean =>
+    tests.every((id) => facts.has(factKey('checked', id)));
   // A learner may skip a step, but not break one that came with the code.
   const isSkipped = ({ tests }: NeededStep): boolean =>
-    plan.given === undefined && tests.some((id) => facts.has(factOf('unbegun', id)));
+    plan.given === undefined && tests.some((id) => facts.has(factKey('unbegun', id)));
   return (
     passesOwnTests(plan, step, facts) &&
     stepsNeededBy(plan, step.id).every((earlier) => isChecked(earlier) || isSkipped(earlier))
   );
 }
 
-function everPassed(plan: Plan, versions: readonly Evidence[], runs: readonly StoredRun[]): Ticks {
-  const ticked = (kind: keyof Ticks): string[] => runs.flatMap(({ ticks }) => ticks?.[kind] ?? []);
+function everPassed(plan: Plan, versions: readonly Evidence[], runs: readonly StoredRun[]): PassedIds {
+  const ticked = (kind: keyof PassedIds): string[] => runs.flatMap(({ ticks }) => ticks?.[kind] ?? []);
   const known = { tests: ticked('tests'), steps: ticked('steps'), parts: ticked('parts') };
   const passTogether = (tests: PlannedPart['tests']): boolean =>
     tests.length > 0 &&
-    versions.some(({ facts }) => tests.every(({ id }) => facts.has(factOf('passed', id))));
+    versions.some(({ facts }) => tests.every(({ id }) => facts.has(factKey('passed', id))));
   const hasPassed = (step: PlannedStep | undefined): boolean =>
     step !== undefined &&
     (includesStep(known.steps, step.id) ||
@@ -233,7 +234,7 @@ function stepProgress(
   plan: Plan,
   step: PlannedStep,
   tests: Tests,
-  passed: Ticks,
+  passed: PassedIds,
   now: Evidence | undefined,
 ): StepProgress {
   const verdicts = step.tests.map((id) => tests.get(id)?.verdict);
@@ -248,7 +249,7 @@ function stepProgress(
   return { state: isCurrent ? 'passed' : 'passed-earlier', setbacks };
 }
 
-function setbacksOf(plan: Plan, step: PlannedStep, tests: Tests, passed: Ticks): Setback[] {
+function setbacksOf(plan: Plan, step: PlannedStep, tests: Tests, passed: PassedIds): BlockingFailure[] {
   return stepsNeededBy(plan, step.id).flatMap(({ id: earlier, tests: own }) => {
     const failed = own
       .flatMap((id) => tests.get(id)?.verdict ?? [])
@@ -259,7 +260,7 @@ function setbacksOf(plan: Plan, step: PlannedStep, tests: Tests, passed: Ticks):
   });
 }
 
-function doneOf(plan: Plan, states: Progress['steps'], tests: Tests, passed: Ticks): Progress['done'] {
+function doneOf(plan: Plan, states: Progress['steps'], tests: Tests, passed: PassedIds): Progress['done'] {
   const isDone = ({ id }: PlannedStep): boolean =>
     ['passed', 'passed-earlier'].includes(states.get(id)?.state ?? '');
   const undone = plan.steps.filter((step) => passed.steps.includes(step.id) && !isDone(step));
@@ -288,7 +289,7 @@ function nextOf(
 function scoresOf(
   plan: Plan,
   tests: Tests,
-  passed: Ticks,
+  passed: PassedIds,
 ): Pick<Progress, keyof Score | 'parts' | 'deductions'> {
   const earnedBy = ({ id, points }: PlannedPart['tests'][number]): number =>
     passed.tests.includes(id) ? points : 0;

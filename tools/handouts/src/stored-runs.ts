@@ -6,7 +6,7 @@ import { solutionOf } from './files.ts';
 export const COUNTING_SEEDS = 5;
 
 /** A version of the code. */
-export interface Tested {
+export interface CodeVersion {
   /** The fingerprint of the files. */
   readonly code: string;
   /** The fingerprint of the student's own lower layers, if the tests run on them. */
@@ -14,10 +14,10 @@ export interface Tested {
 }
 
 /** The ids of tests, steps and parts that have passed. */
-export type Ticks = Readonly<Record<'tests' | 'steps' | 'parts', readonly string[]>>;
+export type PassedIds = Readonly<Record<'tests' | 'steps' | 'parts', readonly string[]>>;
 
 /** One test's result on one version of the code. Its writer may add fields, such as the words of a failure. */
-export interface StoredRun extends Tested {
+export interface StoredRun extends CodeVersion {
   readonly test: string;
   /** When it ended, in ms since 1970. */
   readonly at: number;
@@ -36,7 +36,7 @@ export interface StoredRun extends Tested {
   /** The step that it ran for, if that step has no tests of its own. */
   readonly forStep?: string | undefined;
   /** Set if this record stands for runs of which only the ticks are known. Its `test` and `code` are then empty. */
-  readonly ticks?: Ticks | undefined;
+  readonly ticks?: PassedIds | undefined;
   /** With `ticks`: the steps that the learner has moved past without a pass. */
   readonly skipped?: readonly string[] | undefined;
 }
@@ -52,7 +52,7 @@ export interface Finding<Run extends StoredRun = StoredRun> {
 export interface Evidence<Run extends StoredRun = StoredRun> {
   /** By test id. */
   readonly findings: Map<string, Finding<Run>>;
-  /** All that this code has achieved; see {@link factOf}. Later runs only add to it. */
+  /** All that this code has achieved; see {@link factKey}. Later runs only add to it. */
   readonly facts: Set<string>;
 }
 
@@ -63,12 +63,12 @@ export interface Evidence<Run extends StoredRun = StoredRun> {
  * - `checked`: it ran with at least one seed, and nothing broke.
  * - `unbegun`: it failed in code that isn't written yet.
  */
-export function factOf(kind: 'passed' | 'checked' | 'unbegun', test: string, forStep = ''): string {
+export function factKey(kind: 'passed' | 'checked' | 'unbegun', test: string, forStep = ''): string {
   return `${kind} ${test} ${forStep}`;
 }
 
 /** Tells solutions apart, with their layers. The student's own tests aren't part of a solution. */
-export function keyOf({ code, layers = '' }: Tested): string {
+export function keyOf({ code, layers = '' }: CodeVersion): string {
   return `${solutionOf(code)}/${layers}`;
 }
 
@@ -78,7 +78,7 @@ export function counts(run: Pick<StoredRun, 'status' | 'seeds'> | undefined): bo
 }
 
 /** Returns the record that stands for the unknown runs behind these ticks. */
-export function runOfTicks(ticks: Ticks, at: number): StoredRun {
+export function runOfTicks(ticks: PassedIds, at: number): StoredRun {
   return { test: '', code: '', at, status: 'pass', seeds: 0, seed: '', ticks };
 }
 
@@ -106,7 +106,7 @@ export function lastTested(runs: readonly StoredRun[]): Map<string, string> {
  */
 export function runsToRenew<Run extends StoredRun>(
   runs: readonly Run[],
-  current: Tested,
+  current: CodeVersion,
   now: number,
 ): Run[] {
   const last = lastTested(runs);
@@ -157,7 +157,7 @@ function hasTried({ seed, seeds }: StoredRun, wanted: string): boolean {
 
 function factsOf(run: StoredRun): string[] {
   const { test, status, isUnbegun, forStep } = run;
-  if (status === 'fail') return isUnbegun === true ? [factOf('unbegun', test)] : [];
-  const passed = counts(run) ? [factOf('passed', test), factOf('passed', test, forStep)] : [];
-  return [factOf('checked', test), ...passed];
+  if (status === 'fail') return isUnbegun === true ? [factKey('unbegun', test)] : [];
+  const passed = counts(run) ? [factKey('passed', test), factKey('passed', test, forStep)] : [];
+  return [factKey('checked', test), ...passed];
 }

@@ -18,7 +18,7 @@ import {
   toSharedFiles,
   COORDINATOR,
   type JobSpec,
-  type News,
+  type ChildMessage,
   type NodeSettings,
   type Settings,
 } from './job-spec.ts';
@@ -30,7 +30,7 @@ import { coordinator, worker } from '@lockstep/mapreduce';
 const LOOK_EVERY_MS = 25;
 
 /** The entry point of every job process. */
-runAsChild<Settings, News>(async (settings, parent) => {
+runAsChild<Settings, ChildMessage>(async (settings, parent) => {
   // If loading fails, the parent gets the reason and kills this process.
   const code = tryToLoad(settings.spec, parent);
   if (code === undefined) return;
@@ -42,7 +42,7 @@ runAsChild<Settings, News>(async (settings, parent) => {
   else await work(settings, code, app, parent);
 });
 
-function tryToLoad(spec: JobSpec, parent: ParentProcess<News>): MapReduce | undefined {
+function tryToLoad(spec: JobSpec, parent: ParentProcess<ChildMessage>): MapReduce | undefined {
   try {
     return loadImplementation(spec);
   } catch (error) {
@@ -51,7 +51,7 @@ function tryToLoad(spec: JobSpec, parent: ParentProcess<News>): MapReduce | unde
   }
 }
 
-async function loadApp(spec: JobSpec, parent: ParentProcess<News>): Promise<Application | undefined> {
+async function loadApp(spec: JobSpec, parent: ParentProcess<ChildMessage>): Promise<Application | undefined> {
   try {
     return makeApplication(await import(pathToFileURL(spec.app.path).href), spec);
   } catch (error) {
@@ -70,11 +70,11 @@ async function startNode({
   return startHost({ id, address, peers: addresses, directory: join(folder, 'disk') });
 }
 
-function openStore(options: FileStoreOptions, parent: ParentProcess<News>): FileStore {
+function openStore(options: FileStoreOptions, parent: ParentProcess<ChildMessage>): FileStore {
   return watchedStore(openFileStore(options), (reason) => parent.send({ kind: 'file-error', reason }));
 }
 
-function openShared(spec: JobSpec, parent: ParentProcess<News>): FileStore {
+function openShared(spec: JobSpec, parent: ParentProcess<ChildMessage>): FileStore {
   return guardInputs(openStore(toSharedFiles(spec), parent), spec.inputs, (reason) =>
     parent.send({ kind: 'input-changed', reason }),
   );
@@ -83,7 +83,7 @@ function openShared(spec: JobSpec, parent: ParentProcess<News>): FileStore {
 async function coordinate(
   settings: NodeSettings,
   { coordinator }: MapReduce,
-  parent: ParentProcess<News>,
+  parent: ParentProcess<ChildMessage>,
 ): Promise<void> {
   const { host } = await startNode(settings);
   const shared = openShared(settings.spec, parent);
@@ -105,7 +105,7 @@ async function work(
   settings: NodeSettings,
   { worker }: MapReduce,
   app: Application,
-  parent: ParentProcess<News>,
+  parent: ParentProcess<ChildMessage>,
 ): Promise<void> {
   const { host } = await startNode(settings);
   const local = join(settings.folder, 'local');

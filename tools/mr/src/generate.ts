@@ -25,7 +25,7 @@ export const UNFINISHED_TEXT = '.unfinished-text';
 
 const CHUNK_BYTES = 1 << 20;
 const LONGEST_LINE_BYTES = 1_000;
-const LEAST_WORDS_IN_LINE = 6;
+const MIN_WORDS_IN_LINE = 6;
 const MORE_WORDS_IN_LINE = 9;
 const SPACE = 0x20;
 const LINE_END = 0x0a;
@@ -84,7 +84,7 @@ class TextMaker {
     const chunk = Buffer.allocUnsafe(target + LONGEST_LINE_BYTES);
     let length = 0;
     while (length < target) {
-      const count = LEAST_WORDS_IN_LINE + (this.#draw() % MORE_WORDS_IN_LINE);
+      const count = MIN_WORDS_IN_LINE + (this.#draw() % MORE_WORDS_IN_LINE);
       for (let n = 0; n < count; n++) {
         const word = this.#word();
         length += word.copy(chunk, length);

@@ -6,9 +6,9 @@
 export { runJob } from './run-job.ts';
 export type { JobEvents, JobOutcome, RunJobOptions } from './run-job.ts';
 export { MR_PROGRAM } from './run-job.ts';
-export { describeEnding } from '@lockstep/host';
-export type { Found } from './workspace.ts';
-export { JobRefused } from './job-spec.ts';
+export { describeProcessExit } from '@lockstep/host';
+export type { OutputFolderState } from './workspace.ts';
+export { JobRefusedError } from './job-spec.ts';
 export { generateText } from './generate.ts';
 export type { TextOptions } from './generate.ts';
 export { SHIPPED_APPS } from './prepare.ts';

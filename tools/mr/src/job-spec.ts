@@ -103,8 +103,8 @@ export function fingerprint(spec: JobSpec, contents: readonly string[]): string 
 }
 
 /** An error that the user can fix. Its message says how. */
-export class JobRefused extends Error {
-  override readonly name = 'JobRefused';
+export class JobRefusedError extends Error {
+  override readonly name = 'JobRefusedError';
 }
 
 /** The id of the node that runs the coordinator. */
@@ -131,7 +131,7 @@ export interface SequentialSettings {
 }
 
 /** The messages that a job's process sends to its parent. */
-export type News =
+export type ChildMessage =
   /** The job has made progress. */
   | { readonly kind: 'progress'; readonly progress: JobProgress }
   /** A file can't be read or written. */

@@ -1,5 +1,5 @@
 import { DEFAULT_SPLIT_BYTES } from '@lockstep/api';
-import { JobRefused } from './job-spec.ts';
+import { JobRefusedError } from './job-spec.ts';
 
 /** The largest job and the largest generated text. An output's name has five digits, which bounds the reduce tasks. */
 export const MR_LIMITS = {
@@ -21,7 +21,7 @@ export function countMapTasks(bytes: number, splitBytes: number = DEFAULT_SPLIT_
   return Math.ceil(bytes / splitBytes);
 }
 
-/** @throws {@link JobRefused} if a count is above its limit. */
+/** @throws {@link JobRefusedError} if a count is above its limit. */
 export function checkLimit(what: keyof typeof MR_LIMITS, count: number): void {
-  if (count > MR_LIMITS[what]) throw new JobRefused(ADVICE[what](MR_LIMITS[what]));
+  if (count > MR_LIMITS[what]) throw new JobRefusedError(ADVICE[what](MR_LIMITS[what]));
 }

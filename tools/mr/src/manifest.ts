@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeWhole } from '@lockstep/files';
-import { JobRefused } from './job-spec.ts';
+import { JobRefusedError } from './job-spec.ts';
 import { upgradeManifest } from './migrations/manifest-1.ts';
 
 const VERSION = 'lockstep-mr/2';
@@ -16,7 +16,7 @@ interface Manifest {
 /**
  * Returns the fingerprint in a folder's manifest, if it has one.
  *
- * @throws {@link JobRefused} if the format is unknown.
+ * @throws {@link JobRefusedError} if the format is unknown.
  */
 export async function readManifest(folder: string): Promise<string | undefined> {
   const file = join(folder, MANIFEST);
@@ -28,7 +28,9 @@ export async function readManifest(folder: string): Promise<string | undefined> 
   }
   const { version, job } = upgradeManifest(JSON.parse(text) as Partial<Manifest>);
   if (version === VERSION && job !== undefined) return job;
-  throw new JobRefused(`${file} was written by another version: remove its folder, or choose another --out.`);
+  throw new JobRefusedError(
+    `${file} was written by another version: remove its folder, or choose another --out.`,
+  );
 }
 
 /** Returns how many outputs the job in a folder's manifest has, if there is one. */

@@ -4,9 +4,9 @@ import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { messageOf, readStart, writeStreamWhole } from '@lockstep/files';
 import { decodeStream, encodingOf, UnreadableText } from '@lockstep/test-harness/decode';
-import { JobRefused, toInputFile, type InputFile, type InputOptions } from './job-spec.ts';
+import { JobRefusedError, toInputFile, type InputFile, type InputOptions } from './job-spec.ts';
 import { checkLimit, countMapTasks } from './limits.ts';
-import { digestOfFile, piecesOf } from './read-file.ts';
+import { digestOfFile, readChunks } from './read-file.ts';
 
 /**
  * The formats that hold text, but must be unpacked or exported first. We ignore the library's other findings, because
@@ -21,7 +21,7 @@ const SCRATCH = { isScratch: true };
  * Returns the inputs as uncompressed UTF-8, converting them where necessary.
  *
  * @param folder where converted files are written.
- * @throws {@link JobRefused} if an input isn't text or can't be decoded, or the text needs too many map tasks.
+ * @throws {@link JobRefusedError} if an input isn't text or can't be decoded, or the text needs too many map tasks.
  */
 export async function toPlainText(
   inputs: readonly InputFile[],
@@ -41,7 +41,7 @@ export async function toPlainText(
       tasks += countMapTasks(text.bytes, options.splitBytes);
       plain.push(text);
     } catch (error) {
-      if (error instanceof JobRefused) throw error;
+      if (error instanceof JobRefusedError) throw error;
       if (error instanceof UnreadableText) throw undecodable(input.name, error);
       throw unreadable(input.name, error);
     }
@@ -62,14 +62,14 @@ export async function digestsOf(inputs: readonly InputFile[]): Promise<string[]>
   return digests;
 }
 
-function unreadable(name: string, error: unknown): JobRefused {
-  return new JobRefused(`The input ${name} can't be read: ${messageOf(error)}.`);
+function unreadable(name: string, error: unknown): JobRefusedError {
+  return new JobRefusedError(`The input ${name} can't be read: ${messageOf(error)}.`);
 }
 
-function undecodable(name: string, error: UnreadableText): JobRefused {
+function undecodable(name: string, error: UnreadableText): JobRefusedError {
   const message = error.describe(name, '--encoding');
-  if (error.problem === 'ambiguous') return new JobRefused(message);
-  return new JobRefused(`${message} To accept a few damaged characters, pass --replace-invalid.`);
+  if (error.problem === 'ambiguous') return new JobRefusedError(message);
+  return new JobRefusedError(`${message} To accept a few damaged characters, pass --replace-invalid.`);
 }
 
 /** Returns the file's own path if it isn't compressed. Otherwise unpacks it to `place`. */
@@ -81,12 +81,14 @@ async function unpacked(
   const outer = await formatOf(path);
   const isGzip = outer === 'gz';
   if (isGzip)
-    await pipeline(piecesOf(path), createGunzip(), (bytes) =>
+    await pipeline(readChunks(path), createGunzip(), (bytes) =>
       writeStreamWhole(place, measured(bytes, checkSize), SCRATCH),
     );
   const format = isGzip ? await formatOf(place) : outer;
   if (PACKED.has(format))
-    throw new JobRefused(`${name} is a .${format} file, but jobs read only text and gzip: unpack it first.`);
+    throw new JobRefusedError(
+      `${name} is a .${format} file, but jobs read only text and gzip: unpack it first.`,
+    );
   return isGzip ? place : path;
 }
 
@@ -117,7 +119,7 @@ async function inUtf8(
   { encoding, replacesInvalid }: InputOptions,
 ): Promise<string> {
   const text = (): AsyncIterable<string> =>
-    decodeStream(piecesOf(path), { encoding, isLossy: replacesInvalid });
+    decodeStream(readChunks(path), { encoding, isLossy: replacesInvalid });
   // This also checks the whole file.
   const { isMac, isEmpty } = await survey(text());
   // The workers would take a byte order mark without a text for a record.

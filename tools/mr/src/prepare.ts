@@ -8,9 +8,9 @@ import {
   cachedBuild,
   entryFile,
   REPO_ROOT,
-  type Built,
+  type BuiltProgram,
 } from '@lockstep/test-harness/programs';
-import { JobRefused, toInputFile, type InputFile } from './job-spec.ts';
+import { JobRefusedError, toInputFile, type InputFile } from './job-spec.ts';
 import { plainLine } from './app-setup.ts';
 import { isPartName, refuseUnfinished } from './whole-inputs.ts';
 import { CONTROL } from './workspace.ts';
@@ -25,7 +25,7 @@ interface BuiltApp {
 /**
  * Bundles a shipped application by name, or any other by its path.
  *
- * @throws {@link JobRefused} if it doesn't exist or doesn't compile.
+ * @throws {@link JobRefusedError} if it doesn't exist or doesn't compile.
  */
 export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
   // A folder with the application's name may just be the output folder.
@@ -33,7 +33,7 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
   const file = isFile ? resolve(nameOrFile) : shippedApp(nameOrFile);
   if (file === undefined) {
     const names = Object.keys(SHIPPED_APPS).join(', ');
-    throw new JobRefused(
+    throw new JobRefusedError(
       `There is no file ${nameOrFile}, and no application with that name: choose from ${names}.`,
     );
   }
@@ -47,7 +47,7 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
     return { code, digest: `${name}:${hash}` };
   } catch (error) {
     const [first = ''] = messageOf(error).split('\n').slice(1);
-    throw new JobRefused(
+    throw new JobRefusedError(
       `${nameOrFile} can't be bundled: ${first.replace(/(^|: )error: /i, '$1') || messageOf(error)}`,
     );
   }
@@ -57,7 +57,7 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
  * Bundles the application. The result starts with a line that holds the bundle's hash, so that one cache entry stores
  * both.
  */
-async function bundleApp(file: string): Promise<Built> {
+async function bundleApp(file: string): Promise<BuiltProgram> {
   const { build, transform } = await import('esbuild');
   const { outputFiles, metafile } = await build({
     bundle: true,
@@ -87,7 +87,7 @@ export function digestOf(code: string): string {
  * Resolves the input paths. A folder expands to all files below it, except hidden files.
  *
  * @param out the job's own output folder, which may lie in a folder of inputs.
- * @throws {@link JobRefused} if an input is missing, unfinished or listed twice, or has a job's outputs in a subfolder.
+ * @throws {@link JobRefusedError} if an input is missing, unfinished or listed twice, or has a job's outputs in a subfolder.
  */
 export async function findInputs(typed: readonly string[], out?: string): Promise<InputFile[]> {
   const own = out !== undefined && existsSync(out) ? await realpath(out) : undefined;
@@ -99,10 +99,10 @@ export async function findInputs(typed: readonly string[], out?: string): Promis
   // The shell may have listed a folder's files, as in `counts/part-*`.
   const parts = typed.filter((name) => isPartName(basename(name)));
   for (const folder of new Set(parts.map((name) => dirname(name)))) await refuseUnfinished(folder);
-  if (inputs.length === 0) throw new JobRefused('There are no input files.');
+  if (inputs.length === 0) throw new JobRefusedError('There are no input files.');
   const paths = new Set<string>();
   for (const { name, path } of inputs) {
-    if (paths.has(path)) throw new JobRefused(`${name} is listed twice.`);
+    if (paths.has(path)) throw new JobRefusedError(`${name} is listed twice.`);
     paths.add(path);
   }
   return inputs;
@@ -114,13 +114,13 @@ async function describe(name: string): Promise<InputFile | 'folder'> {
     const found = await stat(path);
     if (found.isDirectory()) return 'folder';
     if (!found.isFile())
-      throw new JobRefused(`${name} is not a regular file, so it can't be read more than once.`);
+      throw new JobRefusedError(`${name} is not a regular file, so it can't be read more than once.`);
     return toInputFile(name, path, found);
   } catch (error) {
-    if (error instanceof JobRefused) throw error;
+    if (error instanceof JobRefusedError) throw error;
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
-      throw new JobRefused(`There is no input ${name}.`);
-    throw new JobRefused(`The input ${name} can't be read: ${messageOf(error)}.`);
+      throw new JobRefusedError(`There is no input ${name}.`);
+    throw new JobRefusedError(`The input ${name} can't be read: ${messageOf(error)}.`);
   }
 }
 
@@ -145,7 +145,7 @@ async function filesIn(
   if (above.includes(place) || (isNested && place === own)) return [];
   // These outputs may be the data, or just an earlier result for the same data. A guess would give wrong counts.
   if (isNested && names.includes(CONTROL))
-    throw new JobRefused(
+    throw new JobRefusedError(
       `${folder} holds another job's outputs. Move it out of the input folder, or list the inputs one by one.`,
     );
   await refuseUnfinished(folder);

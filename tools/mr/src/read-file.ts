@@ -8,12 +8,12 @@ const PIECE_BYTES = 1 << 16;
 /** Returns the SHA-256 of a file. */
 export async function digestOfFile(path: string): Promise<string> {
   const hash = createHash('sha256');
-  for await (const piece of piecesOf(path)) hash.update(piece);
+  for await (const piece of readChunks(path)) hash.update(piece);
   return hash.digest('hex');
 }
 
 /** Reads synchronously, because a stream for each of thousands of small files takes seconds. */
-export async function* piecesOf(path: string): AsyncGenerator<Buffer, void> {
+export async function* readChunks(path: string): AsyncGenerator<Buffer, void> {
   using file = openForReading(path);
   for (;;) {
     const piece = Buffer.allocUnsafe(PIECE_BYTES);

@@ -1,24 +1,24 @@
 import { resolve } from 'node:path';
 import type { JobProgress } from '@lockstep/api';
 import { checkOutputFolder } from '@lockstep/files';
-import { describeEnding, Supervisor, type Ending } from '@lockstep/host';
+import { describeProcessExit, Supervisor, type ProcessExit } from '@lockstep/host';
 import { encodingNamed } from '@lockstep/test-harness/decode';
 import { bundleOf, type Program } from '@lockstep/test-harness/programs';
 import { describeChange, hasChanged } from './changed-inputs.ts';
 import {
   fingerprint,
   COORDINATOR,
-  JobRefused,
+  JobRefusedError,
   type InputOptions,
   type JobSpec,
-  type News,
+  type ChildMessage,
   type Settings,
 } from './job-spec.ts';
 import { checkLimit, countMapTasks } from './limits.ts';
 import { digestsOf, toPlainText } from './plain-text.ts';
 import { buildApp, digestOf, findInputs, sampleLines } from './prepare.ts';
-import { Setbacks } from './setbacks.ts';
-import { Workspace, type Found } from './workspace.ts';
+import { LostProgressCounter } from './lost-progress.ts';
+import { Workspace, type OutputFolderState } from './workspace.ts';
 
 /** The options of `runJob`. */
 export interface RunJobOptions extends InputOptions {
@@ -41,12 +41,12 @@ export interface RunJobOptions extends InputOptions {
 /** The events of a job. */
 export interface JobEvents {
   /** The output folder is ready. */
-  started?(found: Found, committed: number): void;
+  started?(found: OutputFolderState, committed: number): void;
   /** Called if another version of Lockstep wrote the outputs. The whole job then runs again to check them. */
   verifying?(): void;
   progress?(progress: JobProgress): void;
   /** A process has exited and will be restarted. */
-  died?(id: string, ending: Ending): void;
+  died?(id: string, ending: ProcessExit): void;
   /** Called with the nodes' pids whenever they may have changed. */
   processes?(pids: ReadonlyMap<string, number>): void;
 }
@@ -67,7 +67,7 @@ export interface JobOutcome {
  * Runs a MapReduce job as local processes, or resumes an interrupted job. The outputs appear in the output
  * folder only once all of them are complete.
  *
- * @throws {@link JobRefused} if the job is invalid, or the output folder can't be used.
+ * @throws {@link JobRefusedError} if the job is invalid, or the output folder can't be used.
  */
 export async function runJob(options: RunJobOptions): Promise<JobOutcome> {
   const [app, inputs, program] = await Promise.all([
@@ -150,7 +150,7 @@ async function publish(outcome: End, workspace: Workspace, reduceTasks: number):
 function standardName(encoding: string): string {
   const name = encodingNamed(encoding);
   if (name !== undefined) return name;
-  throw new JobRefused(
+  throw new JobRefusedError(
     `There is no encoding ${encoding}. Use a name such as windows-1252, gbk or shift_jis.`,
   );
 }
@@ -166,7 +166,7 @@ const DEATHS_PER_MACHINE = 4;
 /** It also fails after this many file errors for each process. */
 const FILE_ERRORS_PER_MACHINE = 3;
 
-/** It also fails after this many {@link Setbacks} for each process, unless crashes explain them. */
+/** It also fails after this many {@link LostProgressCounter} for each process, unless crashes explain them. */
 const SETBACKS_PER_MACHINE = 2;
 
 /** And it fails once no worker has responded for this long. They are then stuck in a record that may never end. */
@@ -182,12 +182,12 @@ class JobRun {
   readonly #spec: JobSpec;
   readonly #options: RunJobOptions;
   readonly #workspace: Workspace;
-  readonly #machines: Supervisor<Settings, News>;
+  readonly #machines: Supervisor<Settings, ChildMessage>;
   /** The number of crashes since the job last made progress. */
   #deaths = 0;
   /** The number of file errors since then. */
   #fileErrors = 0;
-  readonly #setbacks = new Setbacks();
+  readonly #setbacks = new LostProgressCounter();
   readonly #machineCount: number;
   #silence: NodeJS.Timeout | undefined;
   #progress: JobProgress | undefined;
@@ -210,13 +210,15 @@ class JobRun {
             this.#end('failed', `the job keeps failing to read or write its files: ${news.reason}`);
         } else {
           const what = news.kind === 'bad-app' ? options.app : 'The implementation';
-          this.#outcome.reject(new JobRefused(`${what} can't be used: ${news.reason.replace(/\.$/, '')}.`));
+          this.#outcome.reject(
+            new JobRefusedError(`${what} can't be used: ${news.reason.replace(/\.$/, '')}.`),
+          );
         }
       },
       ended: (id, ending) => {
         this.#setbacks.count = 0;
         const hasTooManyCrashes = ++this.#deaths > DEATHS_PER_MACHINE * count;
-        if (hasTooManyCrashes) this.#end('failed', `${id} keeps crashing: ${describeEnding(ending)}`);
+        if (hasTooManyCrashes) this.#end('failed', `${id} keeps crashing: ${describeProcessExit(ending)}`);
         else options.events?.died?.(id, ending);
         this.#tellProcesses();
         return !hasTooManyCrashes;

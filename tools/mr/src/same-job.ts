@@ -18,7 +18,7 @@ interface Fingerprint {
 }
 
 /** Compares the fingerprints of two jobs. */
-export function relate(stored: string, current: string): Relation {
+export function compareJobFingerprints(stored: string, current: string): Relation {
   if (stored === current) return 'same';
   const {
     app: storedApp,

@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UNFINISHED_TEXT } from './generate.ts';
-import { JobRefused } from './job-spec.ts';
+import { JobRefusedError } from './job-spec.ts';
 import { readReduceTasks } from './manifest.ts';
 import { CONTROL } from './workspace.ts';
 
@@ -14,15 +14,15 @@ export function isPartName(name: string): boolean {
   return OUTPUT.test(name) || GENERATED.test(name);
 }
 
-/** @throws {@link JobRefused} if `mr run` or `mr input` began to write a folder, and didn't finish. */
+/** @throws {@link JobRefusedError} if `mr run` or `mr input` began to write a folder, and didn't finish. */
 export async function refuseUnfinished(folder: string): Promise<void> {
   const names = await readdir(folder);
   if (names.includes(UNFINISHED_TEXT))
-    throw new JobRefused(`"mr input" didn't finish writing ${folder}. Run that command again.`);
+    throw new JobRefusedError(`"mr input" didn't finish writing ${folder}. Run that command again.`);
   if (!names.includes(CONTROL)) return;
   const outputs = new Set(names.flatMap((name) => OUTPUT.exec(name) ?? []));
   // A job records itself before it writes any output.
   const expected = (await readReduceTasks(join(folder, CONTROL))) ?? 1;
   if (outputs.size < expected)
-    throw new JobRefused(`The job in ${folder} is unfinished. Run its command again to finish it.`);
+    throw new JobRefusedError(`The job in ${folder} is unfinished. Run its command again to finish it.`);
 }

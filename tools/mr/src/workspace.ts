@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { DiskError, outputPath } from '@lockstep/api';
 import { isTemporaryName, messageOf, writeWhole } from '@lockstep/files';
 import { lockDirectory, SocketFolder, type DirectoryLock, type PeerAddress } from '@lockstep/host';
-import { JobRefused } from './job-spec.ts';
+import { JobRefusedError } from './job-spec.ts';
 import { readManifest, writeManifest } from './manifest.ts';
 import { digestOfFile } from './read-file.ts';
-import { differingInput, relate, type Relation } from './same-job.ts';
+import { differingInput, compareJobFingerprints, type Relation } from './same-job.ts';
 
 /** A hidden folder next to the outputs. The job's file store doesn't expose it. */
 export const CONTROL = '.mr';
@@ -29,7 +29,7 @@ interface Claim {
 }
 
 /** The state of an output folder when it was opened. */
-export type Found = 'new' | 'unfinished' | 'finished';
+export type OutputFolderState = 'new' | 'unfinished' | 'finished';
 
 /**
  * A job's output folder. Its `.mr` subfolder identifies the job, so that the same command can resume it and a
@@ -43,7 +43,7 @@ export class Workspace {
   readonly #reduceTasks: number;
   readonly #lock: DirectoryLock;
   readonly #job: string;
-  readonly found: Found;
+  readonly found: OutputFolderState;
   /** If the relation isn't `same`, the job must write to {@link scratch} and then call {@link adopt}. */
   readonly relation: Relation;
   readonly #sockets: SocketFolder;
@@ -52,7 +52,7 @@ export class Workspace {
     out: string,
     job: Claim,
     { lock, sockets }: { readonly lock: DirectoryLock; readonly sockets: SocketFolder },
-    found: Found,
+    found: OutputFolderState,
     relation: Relation,
   ) {
     this.#out = out;
@@ -69,18 +69,18 @@ export class Workspace {
   /**
    * Locks the folder for a job, creating it if necessary.
    *
-   * @throws {@link JobRefused} if the folder holds anything else, or another command is using it.
+   * @throws {@link JobRefusedError} if the folder holds anything else, or another command is using it.
    */
   static async open(out: string, job: Claim): Promise<Workspace> {
     const control = join(out, CONTROL);
     const names = await namesIn(out);
     // A job records itself before it writes anything else.
     if (names.some((name) => name !== CONTROL) && (await readManifest(control)) === undefined)
-      throw new JobRefused(`${out} is not empty and doesn't belong to a job: choose another --out.`);
+      throw new JobRefusedError(`${out} is not empty and doesn't belong to a job: choose another --out.`);
     const lock = await lockFor(control, out);
     try {
       const stored = await readManifest(control);
-      const related = stored === undefined ? 'different' : relate(stored, job.fingerprint);
+      const related = stored === undefined ? 'different' : compareJobFingerprints(stored, job.fingerprint);
       // A different job may reuse the folder if no output has been committed yet. The earlier command may just have
       // had a typo.
       const isNew = stored === undefined || (related !== 'same' && (await outputsOf(out)).size === 0);
@@ -119,7 +119,7 @@ export class Workspace {
     const names = outputNames(this.#reduceTasks).filter((name) => existsSync(join(from, name)));
     const taken = names.find((name) => existsSync(join(to, name)));
     if (taken !== undefined)
-      throw new JobRefused(
+      throw new JobRefusedError(
         `The job didn't write ${join(this.#out, taken)}, but needs that name. ` +
           'Move the file, and run the command again.',
       );
@@ -134,7 +134,7 @@ export class Workspace {
   /**
    * Commits the missing outputs from the scratch folder.
    *
-   * @throws {@link JobRefused} if an output differs from the committed one.
+   * @throws {@link JobRefusedError} if an output differs from the committed one.
    */
   async adopt(): Promise<void> {
     const scratch = join(this.#control, NODES, SCRATCH);
@@ -147,7 +147,7 @@ export class Workspace {
         (await digestOfFile(join(scratch, name))) === (await digestOfFile(earlier))
       )
         continue;
-      throw new JobRefused(
+      throw new JobRefusedError(
         `${this.#out} holds outputs of another version of Lockstep, which differ from this job's: remove it, or ` +
           'choose another --out.',
       );
@@ -208,13 +208,13 @@ export class Workspace {
 }
 
 /** An unfinished job hides its outputs, so its folder looks empty. */
-function anotherJob(out: string, names: readonly string[], input: string | undefined): JobRefused {
+function anotherJob(out: string, names: readonly string[], input: string | undefined): JobRefusedError {
   if (input !== undefined)
-    return new JobRefused(
+    return new JobRefusedError(
       `${out} belongs to another job, because the input ${input} was changed, added or removed: ` +
         'remove the folder to start over, or choose another --out.',
     );
-  return new JobRefused(
+  return new JobRefusedError(
     names.some((name) => COMMITTED.test(name))
       ? `${out} holds the outputs of another job (application, options, inputs, --reduce or --split differ): ` +
           'remove it, or choose another --out.'
@@ -228,8 +228,8 @@ async function lockFor(control: string, out: string): Promise<DirectoryLock> {
     return await lockDirectory(control);
   } catch (error) {
     if (error instanceof DiskError)
-      throw new JobRefused(`Another command is using ${out}: ${error.message}.`);
-    throw new JobRefused(`${out} can't be created: ${messageOf(error)}.`);
+      throw new JobRefusedError(`Another command is using ${out}: ${error.message}.`);
+    throw new JobRefusedError(`${out} can't be created: ${messageOf(error)}.`);
   }
 }
 
@@ -256,7 +256,7 @@ async function namesIn(folder: string): Promise<string[]> {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return [];
-    if (code === 'ENOTDIR') throw new JobRefused(`${folder} is not a folder.`);
+    if (code === 'ENOTDIR') throw new JobRefusedError(`${folder} is not a folder.`);
     throw error;
   }
 }

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, statSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { buildApp } from '../src/prepare.ts';
-import { relate } from '../src/same-job.ts';
+import { compareJobFingerprints } from '../src/same-job.ts';
 import { JobFolder } from './support/job-folder.ts';
 
 /** The digests that format 1 stored for word-count. */
@@ -71,5 +71,5 @@ it.each([
   [{ reduceTasks: 2 }, { app: 'file:2', reduceTasks: 3 }, 'different'],
   [{ app: 'grep:1', code: '1' }, { app: 'grep:1', code: '2' }, 'different'],
 ])('the stored job %j and the job %j are %s', (stored, current, relation) => {
-  expect(relate(JSON.stringify(stored), JSON.stringify(current))).toBe(relation);
+  expect(compareJobFingerprints(JSON.stringify(stored), JSON.stringify(current))).toBe(relation);
 });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { Setbacks } from '../src/setbacks.ts';
+import { LostProgressCounter } from '../src/lost-progress.ts';
 
 const phase = (done: number) => ({ total: 9, done, running: 0, attempts: 0, backups: 0 });
 
 function setbacksOf(...reports: [maps: number, reduces?: number][]) {
-  const setbacks = new Setbacks();
+  const setbacks = new LostProgressCounter();
   for (const [maps, reduces = 0] of reports) setbacks.note({ map: phase(maps), reduce: phase(reduces) });
   return setbacks.count;
 }

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { Outcome } from './hunt.ts';
+import type { Outcome } from './test-mutants.ts';
 import { keyOf, type Mutant } from './mutant.ts';
 
 /** The format version of a lab's mutants.json. */
@@ -42,8 +42,8 @@ export const explainedSchema = z.strictObject({
 export type ExplainedGroup = z.infer<typeof group>;
 
 /** A mutants.json file is malformed. */
-export class NotAList extends Error {
-  override readonly name = 'NotAList';
+export class MalformedMutantListError extends Error {
+  override readonly name = 'MalformedMutantListError';
 }
 
 /**
@@ -51,25 +51,25 @@ export class NotAList extends Error {
  *
  * @param text the file's JSON.
  * @param name the file's name, for error messages.
- * @throws {@link NotAList}
+ * @throws {@link MalformedMutantListError}
  */
 export function parseExplained(text: string, name: string): readonly ExplainedGroup[] {
   let data: unknown;
   try {
     data = JSON.parse(text);
   } catch (error) {
-    throw new NotAList(`${name} is not JSON: ${(error as Error).message}.`);
+    throw new MalformedMutantListError(`${name} is not JSON: ${(error as Error).message}.`);
   }
   const parsed = explainedSchema.safeParse(data);
   if (parsed.success) return parsed.data.groups;
   const [issue] = parsed.error.issues;
-  throw new NotAList(
+  throw new MalformedMutantListError(
     `${name} is not valid at "${issue?.path.join('.') ?? ''}": ${issue?.message ?? 'unknown reason'}.`,
   );
 }
 
 /** The outcomes of a mutation run, compared with mutants.json. */
-export interface Account {
+export interface OutcomeClassification {
   readonly unexplained: readonly Outcome[];
   readonly explained: readonly { readonly outcome: Outcome; readonly group: ExplainedGroup }[];
   /** Mutants that are listed as equivalent but were killed. */
@@ -91,11 +91,11 @@ export function explains(groups: readonly ExplainedGroup[]): (mutant: Mutant) =>
  *
  * @param all every mutant of the sources, including those that weren't tested.
  */
-export function account(
+export function classifyOutcomes(
   outcomes: readonly Outcome[],
   all: readonly Mutant[],
   groups: readonly ExplainedGroup[],
-): Account {
+): OutcomeClassification {
   const groupOf = new Map(
     groups.flatMap((one) => one.mutants.map((mutant) => [keyOf({ occurrence: 1, ...mutant }), one] as const)),
   );

@@ -1,16 +1,16 @@
 export {
-  account,
+  classifyOutcomes,
   EXPLAINED_VERSION,
   explainedSchema,
   explains,
-  NotAList,
+  MalformedMutantListError,
   parseExplained,
 } from './explained.ts';
-export type { Account, ExplainedGroup } from './explained.ts';
+export type { OutcomeClassification, ExplainedGroup } from './explained.ts';
 export { findMutants } from './find-mutants.ts';
 export type { MutableSources } from './find-mutants.ts';
-export { hunt, UnfitSuite } from './hunt.ts';
-export type { HuntOptions, Killer, Outcome } from './hunt.ts';
+export { testMutants, UnusableSuiteError } from './test-mutants.ts';
+export type { MutationTestOptions, Killer, Outcome } from './test-mutants.ts';
 export { keyOf } from './mutant.ts';
 export type { Edit, Mutant, MutantKey } from './mutant.ts';
 export { OPERATOR_NAMES } from './operators.ts';

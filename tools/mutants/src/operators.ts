@@ -2,7 +2,7 @@ import type ts from 'typescript';
 import { isPassedOn, replace, type Edit, type Operator, type Tools } from './mutant.ts';
 import { OMISSIONS } from './omissions.ts';
 import { PROGRESS } from './progress.ts';
-import { SLIPS } from './slips.ts';
+import { CONCURRENCY_MISTAKES } from './concurrency-mistakes.ts';
 import { SWAPS } from './swaps.ts';
 
 const RELATIONS: Readonly<Record<string, readonly string[]>> = {
@@ -226,7 +226,7 @@ function isLiteralSum(node: ts.Node, { ts }: Tools): boolean {
 
 /** The operators by name. If two make the same edit, the first one names it. */
 export const OPERATORS: Readonly<Record<string, Operator>> = {
-  ...SLIPS,
+  ...CONCURRENCY_MISTAKES,
   relation: token(RELATIONS),
   arithmetic,
   logic: token(LOGIC),

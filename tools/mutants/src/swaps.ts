@@ -1,6 +1,6 @@
 import type ts from 'typescript';
 import { isLogged, type Edit, type Operator, type Tools } from './mutant.ts';
-import { isGuard } from './slips.ts';
+import { isGuard } from './concurrency-mistakes.ts';
 
 /**
  * Swaps two adjacent statements, such as a write and its acknowledgement. The second statement must have a side

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { discoverLabs, readReference } from '@lockstep/test-harness/runner';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
-  account,
+  classifyOutcomes,
   findMutants,
-  hunt,
+  testMutants,
   parseExplained,
   sample,
-  type HuntOptions,
+  type MutationTestOptions,
   type Outcome,
 } from '../src/index.ts';
 import { counterLab, ledgerSources } from './lab.ts';
@@ -20,10 +20,10 @@ const seeds = ['1', '2'];
 const ofCounters = counterLab().then(({ sources }) => findMutants(sources));
 const ofLedgers = findMutants(ledgerSources());
 
-async function huntCounters(jobs: number, more: Partial<HuntOptions> = {}): Promise<Outcome[]> {
+async function huntCounters(jobs: number, more: Partial<MutationTestOptions> = {}): Promise<Outcome[]> {
   const { lab, sources } = await counterLab();
   const tests = lab.parts.flatMap((part) => part.tests);
-  return hunt(await ofCounters, { sources, base: { lab, layers: {} }, tests, seeds, jobs, ...more });
+  return testMutants(await ofCounters, { sources, base: { lab, layers: {} }, tests, seeds, jobs, ...more });
 }
 
 let hunted: Promise<Outcome[]> | undefined;
@@ -169,8 +169,8 @@ describe('the list of explained mutants', () => {
       ],
     });
 
-  async function accountFor(text: string): Promise<ReturnType<typeof account>> {
-    return account(await huntOnce(), await ofCounters, parseExplained(text, 'mutants.json'));
+  async function accountFor(text: string): Promise<ReturnType<typeof classifyOutcomes>> {
+    return classifyOutcomes(await huntOnce(), await ofCounters, parseExplained(text, 'mutants.json'));
   }
 
   it('takes a survivor off the list of open ones', async () => {
@@ -195,7 +195,7 @@ describe('the list of explained mutants', () => {
       const file = join(lab.folder, 'mutants.json');
       if (!existsSync(file)) continue;
       const groups = parseExplained(readFileSync(file, 'utf8'), file);
-      const { stale } = account([], await findMutants(readReference(lab)), groups);
+      const { stale } = classifyOutcomes([], await findMutants(readReference(lab)), groups);
       expect(stale, `${file} explains what is no mutant any more`).toEqual([]);
     }
   });

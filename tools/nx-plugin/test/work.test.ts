@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { DEFAULT_SEEDS } from '../../cli/src/terminal/seed-option.ts';
 import { isRepeatable } from '../src/command-line.mjs';
-import { codeDigest, seedsDigest, USUAL_SEEDS } from '../src/learner/digest.ts';
+import { codeDigest, seedsDigest, DEFAULT_RUN_SEEDS } from '../src/learner/digest.ts';
 import { findWorkFolders } from '../src/learner/folders.ts';
 import { refusalInWork } from '../src/learner/our-code.ts';
 import { createNodes } from '../src/learner/plugin.ts';
@@ -157,7 +157,7 @@ describe("a store's digest", () => {
   );
 
   test('knows the usual seeds of lockstep test', () => {
-    expect(USUAL_SEEDS).toEqual(Array.from({ length: DEFAULT_SEEDS }, (_, index) => String(index + 1)));
+    expect(DEFAULT_RUN_SEEDS).toEqual(Array.from({ length: DEFAULT_SEEDS }, (_, index) => String(index + 1)));
   });
 });
 

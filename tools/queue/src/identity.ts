@@ -1,7 +1,7 @@
 import type { Engine } from '@lockstep/runs';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { osWalls, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
+import { sandboxLayers, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
 import { digest } from './store.ts';
 
@@ -19,7 +19,7 @@ export const identitySchema = z.strictObject({
 export type Identity = z.infer<typeof identitySchema>;
 
 /** The identity of this machine. */
-export async function identityHere(engine: Engine, labs: readonly LabInfo[]): Promise<Identity> {
+export async function localIdentity(engine: Engine, labs: readonly LabInfo[]): Promise<Identity> {
   const programs = await Promise.all(
     labs.map(async (lab) => `${lab.id} ${await engine.runIdentity(lab, [])}`),
   );
@@ -30,7 +30,7 @@ export async function identityHere(engine: Engine, labs: readonly LabInfo[]): Pr
     lockstep: `${version}-${digest(programs.sort().join('\n')).slice(0, 8)}`,
     nodeMajor: Number(process.versions.node.split('.')[0]),
     processor: process.arch,
-    hasLimits: osWalls().includes('limits'),
+    hasLimits: sandboxLayers().includes('limits'),
   };
 }
 

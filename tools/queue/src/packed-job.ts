@@ -33,7 +33,7 @@ const packedSchema = z.strictObject({
 });
 
 /** A job that is stored in Redis. */
-export interface Packed {
+export interface PackedJob {
   /** A hash of the job's inputs. Every grader computes the same id for the same job. */
   readonly id: string;
   /** Hashes of the code that the job needs. */
@@ -41,7 +41,7 @@ export interface Packed {
 }
 
 /** Stores a job and the code it needs. */
-export async function packJob(store: Store, job: Job): Promise<Packed> {
+export async function packJob(store: Store, job: Job): Promise<PackedJob> {
   const { lab, implementation, layers, references, suites = [], earlier = [], spentMs: _, ...rest } = job;
   const put = (bundle: Bundle): Promise<string> => store.put(JSON.stringify(bundle));
   const putAll = async (bundles: Readonly<Record<string, Bundle>>): Promise<Record<string, string>> =>

@@ -15,22 +15,22 @@ const partySchema = z.strictObject({
 });
 
 /** What a grader or worker announces about itself. */
-export type Party = z.infer<typeof partySchema>;
+export type QueueMember = z.infer<typeof partySchema>;
 
 /** The default heartbeat interval, in ms. */
-export const BEAT_MS = 5000;
+export const HEARTBEAT_MS = 5000;
 
 const ALL = 'lockstep:parties';
 
 /** Announces this process to the queue's other graders and workers, and tracks them. */
 export class Presence {
   readonly #redis: Redis;
-  readonly #self: Party;
+  readonly #self: QueueMember;
   readonly #key = `lockstep:party:${randomUUID()}`;
   readonly #beatMs: number;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(redis: Redis, self: Party, beatMs = BEAT_MS) {
+  constructor(redis: Redis, self: QueueMember, beatMs = HEARTBEAT_MS) {
     this.#redis = redis;
     this.#self = self;
     this.#beatMs = beatMs;
@@ -41,7 +41,7 @@ export class Presence {
    * @param onError receives the errors of later heartbeats. Each writes, so it notices a Redis that has become full.
    */
   async start(
-    onOthers: (others: readonly Party[]) => void,
+    onOthers: (others: readonly QueueMember[]) => void,
     onError: (error: unknown) => void,
   ): Promise<void> {
     const beat = async (): Promise<void> => onOthers(await this.#beat());
@@ -58,7 +58,7 @@ export class Presence {
     await untilDisconnect(this.#redis, this.#redis.pipeline().del(this.#key).srem(ALL, this.#key).exec());
   }
 
-  async #beat(): Promise<Party[]> {
+  async #beat(): Promise<QueueMember[]> {
     await this.#redis.set(this.#key, JSON.stringify(this.#self), 'PX', 4 * this.#beatMs);
     await this.#redis.sadd(ALL, this.#key);
     const keys = (await this.#redis.smembers(ALL)).filter((key) => key !== this.#key).sort();

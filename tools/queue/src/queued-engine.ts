@@ -4,7 +4,7 @@ import type { Job, LabInfo } from '@lockstep/test-harness/runner';
 import { Queue, QueueEvents } from 'bullmq';
 import type { Redis } from 'ioredis';
 import PQueue from 'p-queue';
-import { differenceOf, identityHere, queueOf, type Identity } from './identity.ts';
+import { differenceOf, localIdentity, queueOf, type Identity } from './identity.ts';
 import {
   ATTEMPTS,
   QUEUE_PREFIX,
@@ -12,10 +12,10 @@ import {
   packJob,
   type JobData,
   type QueuedOutcome,
-  type Packed,
+  type PackedJob,
 } from './packed-job.ts';
-import { Presence, type Party } from './presence.ts';
-import { connect, onReconnect, placeOf, refusalOf, untilDisconnect } from './redis.ts';
+import { Presence, type QueueMember } from './presence.ts';
+import { connect, onReconnect, addressOf, refusalOf, untilDisconnect } from './redis.ts';
 import { KEEP_SECONDS, Store } from './store.ts';
 
 /** How often to poll pending jobs in case an event was lost, in ms. */
@@ -47,7 +47,7 @@ export interface QueuedEngine extends Engine {
  * `QueueProblem` if the queue is unusable.
  */
 export async function queuedEngine(engine: Engine, options: QueuedOptions): Promise<QueuedEngine> {
-  const identity = await identityHere(engine, options.labs);
+  const identity = await localIdentity(engine, options.labs);
   const queue = new QueuedRuns(await connect(options.url, options.onNote), identity, options);
   try {
     await queue.start();
@@ -75,7 +75,7 @@ export async function queuedEngine(engine: Engine, options: QueuedOptions): Prom
 }
 
 /** A pending job. */
-interface Awaited extends Packed {
+interface Awaited extends PackedJob {
   readonly job: Job;
   readonly settle: (outcome: QueuedOutcome | undefined) => void;
 }
@@ -114,12 +114,12 @@ class QueuedRuns {
     // Start at the oldest event so that we miss none during startup.
     const from = { lastEventId: '0' };
     this.#events = new QueueEvents(queueOf(identity), { ...names, ...from, connection: this.#eventsRedis });
-    const self: Party = { role: 'grader', host: hostname(), slots: 0, walls: [], identity };
+    const self: QueueMember = { role: 'grader', host: hostname(), slots: 0, walls: [], identity };
     this.#presence = new Presence(redis, self, options.beatMs);
   }
 
   async start(): Promise<void> {
-    const place = placeOf(this.#options.url);
+    const place = addressOf(this.#options.url);
     // `onReconnect` reports lost connections.
     this.#queue.on('error', () => undefined);
     this.#events.on('error', () => undefined);
@@ -187,7 +187,7 @@ class QueuedRuns {
     this.#redis.disconnect();
   }
 
-  async #ask(packed: Packed, job: Job, signal: AbortSignal): Promise<QueuedOutcome | undefined> {
+  async #ask(packed: PackedJob, job: Job, signal: AbortSignal): Promise<QueuedOutcome | undefined> {
     const { id } = packed;
     const { promise, resolve, reject } = Promise.withResolvers<QueuedOutcome | undefined>();
     const stop = (): void => resolve(INTERRUPTED);
@@ -262,7 +262,7 @@ class QueuedRuns {
     }
   }
 
-  #updateWorkers(others: readonly Party[]): void {
+  #updateWorkers(others: readonly QueueMember[]): void {
     const workers = others.filter(({ role }) => role === 'worker');
     let slots = 0;
     for (const { host, slots: own, walls, identity } of workers) {
@@ -274,7 +274,7 @@ class QueuedRuns {
     }
     if (slots === this.#slots) return;
     this.#slots = slots;
-    const place = placeOf(this.#options.url);
+    const place = addressOf(this.#options.url);
     if (slots === 0)
       this.#options.onNote(
         `No workers are connected. Start one with "lockstep worker --queue …" for ${place}.`,

@@ -31,13 +31,13 @@ export function refusalOf(error: unknown, url: string): QueueProblem | undefined
   const [, reason] = REFUSALS.find(([code]) => code.test(error.message)) ?? [];
   if (reason === undefined) return undefined;
   return new QueueProblem(
-    `The Redis at ${placeOf(url)} cannot be used: ${reason}, and run the command again.`,
+    `The Redis at ${addressOf(url)} cannot be used: ${reason}, and run the command again.`,
     { cause: error },
   );
 }
 
 /** The queue's host and port, without the password. */
-export function placeOf(url: string): string {
+export function addressOf(url: string): string {
   const { host } = parse(url);
   return host;
 }
@@ -83,13 +83,13 @@ export async function connect(url: string, onNote: (sentence: string) => void): 
   redis.on('error', note);
   try {
     await redis.connect();
-    await requirePersistence(redis, placeOf(url), onNote);
+    await requirePersistence(redis, addressOf(url), onNote);
     return redis;
   } catch (error) {
     redis.disconnect();
     if (error instanceof QueueProblem) throw error;
     const message = reason ?? messageOf(error);
-    throw new QueueProblem(`The Redis at ${placeOf(url)} cannot be used: ${wordsFor(message)}.`, {
+    throw new QueueProblem(`The Redis at ${addressOf(url)} cannot be used: ${wordsFor(message)}.`, {
       cause: error,
     });
   } finally {

@@ -3,13 +3,13 @@ import type { Engine } from '@lockstep/runs';
 import { mkdtempDisposableSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { osWalls, type LabInfo } from '@lockstep/test-harness/runner';
+import { sandboxLayers, type LabInfo } from '@lockstep/test-harness/runner';
 import { UnrecoverableError, WaitingError, Worker, type Job as Queued } from 'bullmq';
 import type { Redis } from 'ioredis';
-import { differenceOf, identityHere, queueOf, type Identity } from './identity.ts';
+import { differenceOf, localIdentity, queueOf, type Identity } from './identity.ts';
 import { QUEUE_PREFIX, resultOf, unpackJob, type JobData, type QueuedOutcome } from './packed-job.ts';
-import { Presence, type Party } from './presence.ts';
-import { connect, onReconnect, placeOf, QueueProblem, refusalOf, untilDisconnect } from './redis.ts';
+import { Presence, type QueueMember } from './presence.ts';
+import { connect, onReconnect, addressOf, QueueProblem, refusalOf, untilDisconnect } from './redis.ts';
 import { Store } from './store.ts';
 
 /** If a job's worker dies more often than this, the grader runs the job itself. */
@@ -50,9 +50,15 @@ export interface WorkOptions {
 export async function work(engine: Engine, options: WorkOptions): Promise<void> {
   const redis = await connect(options.url, options.onNote);
   using folder = mkdtempDisposableSync(join(tmpdir(), 'lockstep-worker-'));
-  const identity = options.identity ?? (await identityHere(engine, options.labs));
+  const identity = options.identity ?? (await localIdentity(engine, options.labs));
   const slots = options.jobs;
-  const self: Party = { role: 'worker', host: hostname(), slots, walls: [...osWalls()], identity };
+  const self: QueueMember = {
+    role: 'worker',
+    host: hostname(),
+    slots,
+    walls: [...sandboxLayers()],
+    identity,
+  };
   const presence = new Presence(redis, self, options.beatMs);
   const refused = new AbortController();
   const stopIfRefused = (error: unknown): void => {
@@ -69,7 +75,7 @@ export async function work(engine: Engine, options: WorkOptions): Promise<void> 
         options.onNote(`This worker can't take jobs from the grading on ${host}: it has ${difference}.`);
       }
     }, stopIfRefused);
-    onReconnect(redis, placeOf(options.url), options.onNote);
+    onReconnect(redis, addressOf(options.url), options.onNote);
     const signal = AbortSignal.any([options.signal, refused.signal]);
     await new QueueWorker(engine, redis, identity, folder.path, { ...options, signal }).run();
     refused.signal.throwIfAborted();
@@ -139,7 +145,7 @@ class QueueWorker {
     } catch (cause) {
       await this.#worker.close(true);
       throw new QueueProblem(
-        `The Redis at ${placeOf(this.#options.url)} cannot be used: ${messageOf(cause)}`,
+        `The Redis at ${addressOf(this.#options.url)} cannot be used: ${messageOf(cause)}`,
         {
           cause,
         },

@@ -9,7 +9,7 @@ import { UnrecoverableError, Worker } from 'bullmq';
 import { Redis } from 'ioredis';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { makeLab, makeTest, makeToyGrading, ScriptedEngine, type Script } from '../../grader/test/helpers.ts';
-import { identityHere, queueOf, type Identity } from '../src/identity.ts';
+import { localIdentity, queueOf, type Identity } from '../src/identity.ts';
 import { queuedEngine, work, type WorkOptions } from '../src/index.ts';
 import { connect } from '../src/redis.ts';
 import { RedisServer } from './redis-server.ts';
@@ -46,7 +46,7 @@ describe.runIf(HAS_REDIS)(`runs that are sent to workers through a queue${WHY_NO
       writeFileSync(join(folder, name, 'toy.ts'), '');
     }
     const engine = new ScriptedEngine([LAB], mixed);
-    identity = await identityHere(engine, [LAB]);
+    identity = await localIdentity(engine, [LAB]);
     expected = await grade(engine, { jobs: 2 });
   });
 

@@ -18,7 +18,7 @@ export * from './points/schemas.ts';
 export * from './points/score.ts';
 export * from './points/shares.ts';
 export * from './points/situations.ts';
-export * from './running/deal.ts';
+export * from './running/partition-runs.ts';
 export * from './running/engine.ts';
 export * from './running/implementation.ts';
 export * from './running/languages.ts';
@@ -33,6 +33,6 @@ export * from './sources/entry.ts';
 export * from './sources/list-suites.ts';
 export * from './sources/names.ts';
 // shares.ts has another type of this name.
-export type { Costs } from './running/deal.ts';
+export type { Costs } from './running/partition-runs.ts';
 export { findLayer, ownLayersOf } from './running/stand-ins.ts';
 export { lockstepVersion } from './running/version.ts';

@@ -1,4 +1,4 @@
-import { PastLimit, readLimited, type SizeLimit } from '@lockstep/files';
+import { SizeLimitError, readLimited, type SizeLimit } from '@lockstep/files';
 import { decodeLossy } from '@lockstep/test-harness/decode';
 import { shapeOfJson } from '@lockstep/test-harness/text';
 
@@ -8,11 +8,11 @@ export const RESULTS_LIMIT = { mib: 512, of: 'results' } as const;
 /** As in a failure file, whose sentences the results contain. */
 export const MAX_JSON_DEPTH = 500;
 
-/** Reads a JSON file. Throws {@link PastLimit}, a `SyntaxError`, or the file system's error. */
+/** Reads a JSON file. Throws {@link SizeLimitError}, a `SyntaxError`, or the file system's error. */
 export function readJson(path: string, limit: SizeLimit): unknown {
   const text = decodeLossy(readLimited(path, limit));
   if (shapeOfJson(text).depth > MAX_JSON_DEPTH)
-    throw new PastLimit(
+    throw new SizeLimitError(
       `${path} is nested more than ${MAX_JSON_DEPTH} levels deep, the limit for ${limit.of}.`,
     );
   return JSON.parse(text);

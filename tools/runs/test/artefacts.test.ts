@@ -1,12 +1,12 @@
-import type { AskedRun, Job, Row } from '@lockstep/test-harness/runner';
+import type { RequestedRun, Job, Row } from '@lockstep/test-harness/runner';
 import { expect, it } from 'vitest';
 import { recordFailures } from '../src/failures/artefacts.ts';
 import type { Engine } from '../src/running/engine.ts';
-import { ReferenceShelf, type Loaded } from '../src/running/implementation.ts';
+import { ReferenceCache, type LoadedImplementation } from '../src/running/implementation.ts';
 import { engine as local } from '../src/running/local-engine.ts';
 
 const RUN = { test: 'raft/B/rejoin', seed: '1' };
-const shelf = new ReferenceShelf(local, await local.discoverLabs('raft'));
+const shelf = new ReferenceCache(local, await local.discoverLabs('raft'));
 
 it.each([
   ['in full', 1000, 1e5, [RUN]],
@@ -14,7 +14,7 @@ it.each([
   ['only in a replay', 500_000, 1e7, []],
   ['only in a replay', 1000, 1e9, []],
 ])('a timeout in Go is recorded %s after %i messages with %i bytes', async (_, messages, bytes, expected) => {
-  const asked: AskedRun[] = [];
+  const asked: RequestedRun[] = [];
   const engine = {
     runIdentity: () => '',
     runJob: ({ runs }: Job) => asked.push(...runs),
@@ -25,7 +25,7 @@ it.each([
     source: { kind: 'folder' },
     layers: {},
     suites: [],
-  } as unknown as Loaded;
+  } as unknown as LoadedImplementation;
   const verdict = { status: 'fail', kind: 'liveness', property: 'agreement', message: '', atMs: 0 };
   const row = {
     ...RUN,
@@ -46,7 +46,7 @@ it.each([
 ] as const)(
   'if the recording of a timeout %s, the report has the right verdict',
   async (_, kind, id, expected) => {
-    const loaded: Loaded = {
+    const loaded: LoadedImplementation = {
       lab: shelf.lab('raft'),
       bundle: await shelf.bundle('raft'),
       source: { kind: 'reference' },

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { recordFailures } from '../src/failures/artefacts.ts';
 import { RecordingTime } from '../src/failures/recording-time.ts';
-import { jobBase, ReferenceShelf, type Loaded } from '../src/running/implementation.ts';
+import { jobBase, ReferenceCache, type LoadedImplementation } from '../src/running/implementation.ts';
 import { engine } from '../src/running/local-engine.ts';
 import { runMany } from '../src/running/run-many.ts';
 
@@ -17,11 +17,17 @@ const SLOW_TO_RECORD = `export default function makeRaft(host: any) {
 }`;
 
 it('a recording that outlasts its CPU time leaves a file with the verdict and the hash of the run', async () => {
-  const lab = new ReferenceShelf(engine, await engine.discoverLabs('raft')).lab('raft');
+  const lab = new ReferenceCache(engine, await engine.discoverLabs('raft')).lab('raft');
   const files = new Map([['raft.ts', SLOW_TO_RECORD]]);
   const built = await engine.buildSources({ name: 'slow', root: '/slow', files, unread: new Map() }, lab);
   if (!built.ok) throw new Error(built.message);
-  const loaded: Loaded = { lab, bundle: built.bundle, source: { kind: 'reference' }, layers: {}, suites: [] };
+  const loaded: LoadedImplementation = {
+    lab,
+    bundle: built.bundle,
+    source: { kind: 'reference' },
+    layers: {},
+    suites: [],
+  };
   const { rows } = await runMany(engine, jobBase(loaded), [{ test: 'raft/A/initial-election', seed: '1' }]);
 
   const time = new RecordingTime(lab, 1000);

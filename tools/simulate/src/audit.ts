@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { ScriptWorld, Violation } from '@lockstep/simulator/suite';
 import { brief } from './brief.ts';
 import { mistakeIn, usersFrames } from './errors.ts';
-import type { Subject } from './run.ts';
+import type { SimulationSpec } from './run.ts';
 
 /** A sign of broken code that the user's own checks would miss. */
 export interface Problem {
@@ -50,7 +50,7 @@ export class Audit {
   /** The first crash. It counts even if the script has just ended. */
   crash: Violation | undefined;
 
-  constructor({ intended = [], confirmed, findings }: Subject, isRecorded: boolean) {
+  constructor({ intended = [], confirmed, findings }: SimulationSpec, isRecorded: boolean) {
     this.findings = findings;
     this.#confirmed = confirmed;
     this.intended = intended;

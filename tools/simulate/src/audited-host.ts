@@ -15,7 +15,7 @@ import {
 } from '@lockstep/api';
 import { types } from 'node:util';
 import type { Audit } from './audit.ts';
-import { checkBytes, checkCallOptions } from './slips.ts';
+import { checkBytes, checkCallOptions } from './argument-checks.ts';
 
 type Method = (argument: unknown, options?: CallOptions) => Promise<unknown>;
 

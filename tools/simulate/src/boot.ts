@@ -3,8 +3,8 @@ import type { BootContext } from '@lockstep/simulator/suite';
 import type { Audit } from './audit.ts';
 import { brief } from './brief.ts';
 import type { Machine } from './globals/functions.ts';
-import { lookAt } from './guard.ts';
-import { checkBytes } from './slips.ts';
+import { runReadOnly } from './guard.ts';
+import { checkBytes } from './argument-checks.ts';
 
 /** One boot of a node that has started. */
 export class Boot {
@@ -60,7 +60,7 @@ export class Boot {
   /** Formats what the node's `inspect()` returns now. */
   state(): string | undefined {
     try {
-      const value = lookAt(this.#machine, () => this.#method('inspect')?.());
+      const value = runReadOnly(this.#machine, () => this.#method('inspect')?.());
       return value === undefined ? undefined : brief(value);
     } catch (error) {
       return brief(error);
@@ -93,9 +93,9 @@ export class Boot {
 function onItsClock(node: unknown, machine: Machine): unknown {
   if (typeof node !== 'object' || node === null) return node;
   const get = (_: object, key: string | symbol): unknown => {
-    const member: unknown = lookAt(machine, () => Reflect.get(node, key));
+    const member: unknown = runReadOnly(machine, () => Reflect.get(node, key));
     if (typeof member !== 'function' || key === 'constructor') return member;
-    return (...args: unknown[]) => lookAt(machine, () => Reflect.apply(member, node, args));
+    return (...args: unknown[]) => runReadOnly(machine, () => Reflect.apply(member, node, args));
   };
   // A proxy can't replace the methods of a frozen target.
   return new Proxy(Object.isFrozen(node) ? Object.create(node) : node, { get });

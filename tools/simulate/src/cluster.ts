@@ -10,11 +10,11 @@ import { abort, fail } from './fail.ts';
 import { Recovery } from './harsh/recovery.ts';
 import { isReadBack, kindOf, type BadPrefix, type Entry } from './history.ts';
 import type { OpenRejections } from './open-rejections.ts';
-import { usualWorld, type UsualWorld } from './options.ts';
+import { faultFreeWorld, type FaultFreeWorld } from './options.ts';
 import { isBlindWrite, outputRule } from './outputs.ts';
 import { QuietCalls } from './quiet-calls.ts';
-import { among } from './running-nodes.ts';
-import { checkBytes, checkCallOptions } from './slips.ts';
+import { requireNodeId } from './running-nodes.ts';
+import { checkBytes, checkCallOptions } from './argument-checks.ts';
 import type { Cluster, Condition, Quiet, SimulationOptions } from './types.ts';
 
 const WAIT_MS = 10_000;
@@ -75,7 +75,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   readonly #run: RunContext;
   readonly #audit: Audit;
   readonly #conditions: Conditions;
-  readonly #usual: UsualWorld;
+  readonly #usual: FaultFreeWorld;
   readonly #paused = new Set<NodeId>();
   #tokens = 0;
 
@@ -89,7 +89,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     this.#hasRandomFaults = Boolean(faults);
     this.#run = run;
     this.#audit = run.audit;
-    this.#usual = usualWorld(options);
+    this.#usual = faultFreeWorld(options);
     this.recovery = new Recovery(run.audit);
     this.#conditions = new Conditions(world, run.audit);
     this.quietCalls = new QuietCalls(world, run.audit, this.#conditions);
@@ -104,11 +104,11 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   }
 
   server(id: NodeId): object {
-    return this.#remote(among(this.servers, 'server', id));
+    return this.#remote(requireNodeId(this.servers, 'server', id));
   }
 
   client(id: NodeId): object {
-    return this.#remote(among(this.clients, 'client', id));
+    return this.#remote(requireNodeId(this.clients, 'client', id));
   }
 
   #remote(id: NodeId): object {

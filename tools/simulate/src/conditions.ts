@@ -4,7 +4,7 @@ import type { Audit, Problem } from './audit.ts';
 import type { Boot } from './boot.ts';
 import { brief } from './brief.ts';
 import { abort } from './fail.ts';
-import { lookAt } from './guard.ts';
+import { runReadOnly } from './guard.ts';
 import { runningNodes } from './running-nodes.ts';
 import type { Condition } from './types.ts';
 
@@ -39,7 +39,7 @@ export class Conditions {
     try {
       this.isEvaluating = true;
       const nodes = runningNodes(this.#world, onEmpty, without);
-      result = lookAt(undefined, () => holds(nodes));
+      result = runReadOnly(undefined, () => holds(nodes));
     } catch (error) {
       const hint = error instanceof TypeError ? this.#hintAtMissing(without) : '';
       this.#abort(name, `The condition "${name}" threw ${brief(error)}${hint}`);

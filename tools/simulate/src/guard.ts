@@ -133,7 +133,7 @@ export function runOn(machine: Machine | undefined): void {
 }
 
 /** Runs code that may only read a node's clocks. */
-export function lookAt<Result>(machine: Machine | undefined, body: () => Result): Result {
+export function runReadOnly<Result>(machine: Machine | undefined, body: () => Result): Result {
   const outer = { running, isLooking };
   running = machine;
   isLooking = true;

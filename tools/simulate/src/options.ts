@@ -112,15 +112,15 @@ export function* seedsOf({ seed, seeds = 100 }: SimulationOptions): Generator<st
 }
 
 /** The world without faults. */
-export interface UsualWorld {
+export interface FaultFreeWorld {
   readonly network: NetworkModel;
   readonly disk: DiskModel;
 }
 
 /** Returns the user's network and disk, or the defaults. */
-export function usualWorld({
+export function faultFreeWorld({
   network = uniformDelay(1, 10),
   disk = slowDisk(),
-}: SimulationOptions): UsualWorld {
+}: SimulationOptions): FaultFreeWorld {
   return { network, disk };
 }

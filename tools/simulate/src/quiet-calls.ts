@@ -1,19 +1,19 @@
 import type { NodeId } from '@lockstep/api';
 import type { QuietOptions } from '@lockstep/simulator/cluster';
-import { ViolationError, type ScriptWorld, type Undone } from '@lockstep/simulator/suite';
+import { ViolationError, type ScriptWorld, type PendingWork } from '@lockstep/simulator/suite';
 import type { Audit } from './audit.ts';
 import type { Boot } from './boot.ts';
 import { brief } from './brief.ts';
 import { withoutNodes, type Conditions } from './conditions.ts';
 import { abort, fail } from './fail.ts';
 import { isRecord } from './options.ts';
-import { checkCallOptions } from './slips.ts';
+import { checkCallOptions } from './argument-checks.ts';
 import type { Condition, Quiet, RunningNodes } from './types.ts';
 
 /** Ends the faults, and waits until nothing is undone. */
 type KeepQuiet = (
   period: QuietOptions,
-  undone: (present: readonly NodeId[]) => Undone | undefined,
+  undone: (present: readonly NodeId[]) => PendingWork | undefined,
 ) => Promise<void>;
 
 const NO_CONDITION =

@@ -30,7 +30,7 @@ const LAB = { id: 'simulation', title: '', entry: '', contract: '', reference: '
 export const REAL_MACHINE = 'real machine';
 
 /** A user's test, and what its runs share. */
-export interface Subject extends SimulationOptions {
+export interface SimulationSpec extends SimulationOptions {
   /** Called if real work resumes a node's code. That can happen after its run has ended. */
   readonly onEscape: (seed: string, problem: Problem) => void;
   /** Called as soon as code starts real work that isn't intended. */
@@ -66,7 +66,7 @@ export interface Run extends RunResult {
 }
 
 /** Executes one run. If its history isn't linearizable, the run ends at the first impossible result. */
-export async function run(subject: Subject, choice: RunChoice): Promise<Run> {
+export async function run(subject: SimulationSpec, choice: RunChoice): Promise<Run> {
   const { bindsClocks } = subject.findings;
   const whole = await execute(subject, choice, {});
   if (subject.findings.bindsClocks !== bindsClocks) return run(subject, choice);
@@ -83,7 +83,7 @@ export async function run(subject: Subject, choice: RunChoice): Promise<Run> {
 }
 
 async function execute(
-  subject: Subject,
+  subject: SimulationSpec,
   choice: RunChoice,
   { badPrefix, skippedCrash }: Hindsight,
 ): Promise<Run> {

@@ -33,13 +33,13 @@ export function runningNodes(
   return {
     servers: nodesOf(world.servers),
     clients: nodesOf(clients),
-    server: (id) => bootOf(among(world.servers, 'server', id))?.view,
-    client: (id) => bootOf(among(clients, 'client', id))?.view,
+    server: (id) => bootOf(requireNodeId(world.servers, 'server', id))?.view,
+    client: (id) => bootOf(requireNodeId(clients, 'client', id))?.view,
   };
 }
 
 /** Returns the id, or throws if no node with that role has it. */
-export function among(ids: readonly NodeId[], role: string, id: NodeId): NodeId {
+export function requireNodeId(ids: readonly NodeId[], role: string, id: NodeId): NodeId {
   if (ids.includes(id)) return id;
   throw new RangeError(`There is no ${role} ${brief(id)}. Use ${ids.join(', ') || `the option ${role}`}.`);
 }

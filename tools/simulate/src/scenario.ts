@@ -5,9 +5,9 @@ import type { SimulatedCluster } from './cluster.ts';
 import { drawEpisodes, type Episode } from './harsh/plan.ts';
 import { playEpisodes } from './harsh/play.ts';
 import { countReturns } from './history.ts';
-import { faultsOf, usualWorld } from './options.ts';
+import { faultsOf, faultFreeWorld } from './options.ts';
 import { drawFaults, injectFaults, type FaultPlan } from './random-faults.ts';
-import type { Subject } from './run.ts';
+import type { SimulationSpec } from './run.ts';
 import type { SimulationOptions } from './types.ts';
 
 /** In this part, the simulator reports a script's mistakes, such as a missing `await`. */
@@ -30,9 +30,9 @@ export function nodesOf({
 }
 
 /** Makes a test that runs the user's script beside the random faults. */
-export function testOf(subject: Subject, audit: Audit): Test<SimulatedCluster> {
+export function testOf(subject: SimulationSpec, audit: Audit): Test<SimulatedCluster> {
   const { timeLimitMs } = subject;
-  const { network, disk } = usualWorld(subject);
+  const { network, disk } = faultFreeWorld(subject);
   const nodes = nodesOf(subject);
   const faults = faultsOf(subject);
   const harshMs =

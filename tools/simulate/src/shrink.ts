@@ -1,7 +1,7 @@
-import { shrink, type Candidate, type Shrunk } from '@lockstep/simulator/shrink';
+import { shrink, type Candidate, type ShrinkResult } from '@lockstep/simulator/shrink';
 import type { Violation } from '@lockstep/simulator/suite';
 import { EPISODE_MS } from './harsh/plan.ts';
-import { run, type Run, type Subject } from './run.ts';
+import { run, type Run, type SimulationSpec } from './run.ts';
 
 /** We limit work and not time, so that a seed gives the same report on any machine. */
 const MAX_EVENTS = 100_000;
@@ -11,10 +11,10 @@ const NEW_SEEDS_UNTIL = MAX_EVENTS / 3;
 
 /** Looks for a smaller run that breaks the same property. */
 export async function shrinkRun(
-  simulation: Subject,
+  simulation: SimulationSpec,
   first: Run,
   violation: Violation,
-): Promise<Shrunk | undefined> {
+): Promise<ShrinkResult | undefined> {
   const { seed, plan = null } = (await inOneEpisode(simulation, first, violation)) ?? first;
   const seeds = new Set<string>();
   let events = 0;
@@ -48,7 +48,7 @@ export async function shrinkRun(
  * fails by itself with another seed.
  */
 async function inOneEpisode(
-  simulation: Subject,
+  simulation: SimulationSpec,
   first: Run,
   { property }: Violation,
 ): Promise<Run | undefined> {

@@ -6,7 +6,7 @@ import { countReturns } from './history.ts';
 import { printIfInterrupted } from './keep-process.ts';
 import { checkOptions, seedsOf } from './options.ts';
 import { REAL_WORK } from './real-work.ts';
-import { REAL_MACHINE, run, type Run, type RunChoice, type Subject } from './run.ts';
+import { REAL_MACHINE, run, type Run, type RunChoice, type SimulationSpec } from './run.ts';
 import { shrinkRun } from './shrink.ts';
 import { SimulationFailure } from './simulation-failure.ts';
 import type { SimulationOptions, Summary } from './types.ts';
@@ -53,7 +53,7 @@ function describe(problem: Problem, { intended }: SimulationOptions): string {
   return `${violationOf(problem, intended).message}\n${usersFrames(problem.origin)}`.trim();
 }
 
-async function runSeeds(subject: Subject): Promise<Summary> {
+async function runSeeds(subject: SimulationSpec): Promise<Summary> {
   const summary = { seeds: 0, events: 0, operations: 0 };
   let operationsDuringFaults = 0;
   const firstSeeds = new Map<string, string>();
@@ -77,7 +77,11 @@ async function runSeeds(subject: Subject): Promise<Summary> {
   return subject.faults ? { ...summary, operationsDuringFaults } : summary;
 }
 
-async function passingRun(subject: Subject, seed: string, cleared?: ReadonlySet<string>): Promise<Run> {
+async function passingRun(
+  subject: SimulationSpec,
+  seed: string,
+  cleared?: ReadonlySet<string>,
+): Promise<Run> {
   const result = await run(subject, { seed });
   const { verdict, audit } = result;
   if (verdict.status === 'pass') return result;
@@ -95,7 +99,7 @@ function unrepeatable(seed: string, problem: Problem, options: SimulationOptions
 }
 
 async function repeat(
-  simulation: Subject,
+  simulation: SimulationSpec,
   choice: RunChoice,
   first: Pick<Run, 'traceHash' | 'verdict'>,
 ): Promise<Run> {
@@ -112,7 +116,7 @@ async function repeat(
   );
 }
 
-async function failureOf(simulation: Subject, first: Run, violation: Violation): Promise<Error> {
+async function failureOf(simulation: SimulationSpec, first: Run, violation: Violation): Promise<Error> {
   const { seed } = first;
   // Each further run would start the real work again, or spin on the clock.
   const shrunk =

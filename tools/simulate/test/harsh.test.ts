@@ -2,7 +2,7 @@ import type { Host } from '@lockstep/api';
 import { describe, expect, test } from 'vitest';
 import { simulate, type Cluster, type Faults, type SimulationOptions } from '../src/index.ts';
 import { EPISODE_MS } from '../src/harsh/plan.ts';
-import { run, type Subject } from '../src/run.ts';
+import { run, type SimulationSpec } from '../src/run.ts';
 import { shrinkRun } from '../src/shrink.ts';
 import { failureOf, isolateTests } from './failure-of.ts';
 import { quorumRegister, REGISTER_BUGS } from './quorum-register.ts';
@@ -27,7 +27,10 @@ describe('a register on quorums', () => {
   });
 
   test('a failure in a late episode shrinks to one episode', { tags: 'full' }, async () => {
-    const subject: Subject = { ...(quorumRegister(REGISTER_BUGS[0]) as SimulationOptions), ...shared() };
+    const subject: SimulationSpec = {
+      ...(quorumRegister(REGISTER_BUGS[0]) as SimulationOptions),
+      ...shared(),
+    };
     let late = await run(subject, { seed: '1' });
     for (let seed = 2; late.verdict.status === 'pass' || late.simulatedMs < 2 * EPISODE_MS; seed++)
       late = await run(subject, { seed: String(seed) });

@@ -6,8 +6,8 @@ import type { CountedCode } from '@lockstep/runner/instrument';
 import type { FailureReport } from '@lockstep/simulator/failure';
 import type { BoundResult, Verdict } from '@lockstep/simulator/suite';
 import type { LineTable, PhraseOfText } from '@lockstep/simulator/trace';
-import type { RunView, WordedFailure } from '@lockstep/viewer/run-view';
-import type { Script, Take } from './playground/take.ts';
+import type { RunView, LocalizedFailure } from '@lockstep/viewer/run-view';
+import type { Script, PlaygroundRun } from './playground/take.ts';
 
 /* The formats of the site's data files, and of the messages between its page, frames and workers. */
 
@@ -52,7 +52,7 @@ export interface Stack {
 }
 
 /** One run of a lab. */
-export interface AskedRun {
+export interface RequestedRun {
   readonly test: string;
   readonly seed: string;
   readonly overrides?: Readonly<Record<string, number>> | undefined;
@@ -69,7 +69,7 @@ export interface Outcome {
   /** The failure in a few words. */
   readonly headline?: string;
   /** The failure in words. Without a recording, it has no evidence. */
-  readonly failure?: WordedFailure;
+  readonly failure?: LocalizedFailure;
   readonly traceHash: string;
   /** The run's length, if it failed. */
   readonly events?: number;
@@ -82,7 +82,7 @@ export interface Outcome {
   /** The recording, if it was asked for. */
   readonly view?: RunView;
   /** What the playground draws, if the run had a script. */
-  readonly take?: Take;
+  readonly take?: PlaygroundRun;
 }
 
 /** A lab's entry in the list on the home page, with all that its progress depends on. */
@@ -119,7 +119,7 @@ export interface Question {
 }
 
 /** A stop of the short course: one step of a lab, on our code. */
-export interface Stop {
+export interface CourseStop {
   readonly lab: string;
   readonly step: string;
   readonly title: string;
@@ -145,7 +145,7 @@ export interface StepSummary extends Omit<PlannedStep, 'tests'> {
 export interface Catalogue {
   readonly labs: readonly LabSummary[];
   readonly demos: readonly ShownRun[];
-  readonly stops?: readonly Stop[];
+  readonly stops?: readonly CourseStop[];
   /** The page's translated texts, keyed by the English text. */
   readonly words: Readonly<Record<string, string>>;
 }
@@ -158,7 +158,7 @@ export interface ShownRun {
   readonly lab: string;
   /** The id of a bug in the lab's catalogue. */
   readonly bug?: string;
-  readonly runs: readonly AskedRun[];
+  readonly runs: readonly RequestedRun[];
   /** A demo's name, which is the last piece of its address. */
   readonly name?: string;
   readonly title?: string;
@@ -247,7 +247,7 @@ export interface LabContent {
   readonly solved?: readonly string[];
   readonly course?: CourseTerms | undefined;
   /** Set if this is only one step: the lab's stop, or a question. `starter` is then our code before that step. */
-  readonly stop?: Stop;
+  readonly stop?: CourseStop;
   /** True if that step is on the path of questions, and not in the short course. */
   readonly isQuestion?: true;
   /** The steps that a stop's `starter` solves, and that its own step builds on. */
@@ -299,7 +299,7 @@ export function referenceAsset(lab: string, bug?: string): string {
 /** Translates the harness's messages about a run. */
 export interface RunTranslator {
   view(view: RunView): RunView;
-  report(failure: WordedFailure): FailureReport;
+  report(failure: LocalizedFailure): FailureReport;
   text(text: string): string;
   /** Returns the translations of these texts, keyed by the English. */
   words(phrases: readonly PhraseOfText[]): Record<string, string>;

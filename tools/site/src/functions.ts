@@ -3,7 +3,7 @@ import type { Files } from '@lockstep/handouts/files';
 import type { WorkedStep } from '@lockstep/handouts/worked-solution';
 
 /** A function or a method. */
-export interface Declared {
+export interface DeclaredFunction {
   readonly path: string;
   readonly name: string;
   /** How many earlier functions in the file have the same name. */
@@ -15,7 +15,7 @@ export interface Declared {
 const HEAD = /^(?: {2}(?:private |async )*|(?:export |default |async )*function\*? )(\w+)[<(].*[({]$/gm;
 
 /** Lists the functions in some files. */
-export function functionsIn(files: Files): Declared[] {
+export function functionsIn(files: Files): DeclaredFunction[] {
   return Object.entries(files).flatMap(([path, code]) =>
     [...code.matchAll(HEAD)].map(({ 0: head, 1: name = '', index }, i, all) => ({
       path,
@@ -28,9 +28,9 @@ export function functionsIn(files: Files): Declared[] {
 }
 
 /** Lists the functions that our solution to a step changes: stubs first, and then by how much they grow. */
-export function changedBy({ before, after }: WorkedStep): Pick<Declared, 'path' | 'name' | 'nth'>[] {
+export function changedBy({ before, after }: WorkedStep): Pick<DeclaredFunction, 'path' | 'name' | 'nth'>[] {
   const later = functionsIn(after);
-  const growthOf = (old: Declared): number => {
+  const growthOf = (old: DeclaredFunction): number => {
     const { text = '' } = later.find((one) => isSameFunction(one, old)) ?? {};
     if (text === old.text) return -Infinity;
     return old.text.includes('NotImplemented') ? Number.MAX_VALUE : text.length - old.text.length;
@@ -42,6 +42,9 @@ export function changedBy({ before, after }: WorkedStep): Pick<Declared, 'path' 
 }
 
 /** True for two versions of one function. */
-export function isSameFunction(a: Declared, b: Pick<Declared, 'path' | 'name' | 'nth'>): boolean {
+export function isSameFunction(
+  a: DeclaredFunction,
+  b: Pick<DeclaredFunction, 'path' | 'name' | 'nth'>,
+): boolean {
   return a.path === b.path && a.name === b.name && a.nth === b.nth;
 }

@@ -1,11 +1,11 @@
 /* Random plays of the playgrounds, and the code that we call correct. */
 import { parseBug } from '@lockstep/runner/submission';
-import { Reel } from '@lockstep/viewer/page/system';
+import { FilmIndex } from '@lockstep/viewer/page/system';
 import * as fc from 'fast-check';
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Move } from '../src/playground/guide.ts';
-import { dropOf, scriptOf, type Script, type Take } from '../src/playground/take.ts';
+import { dropOf, scriptOf, type Script, type PlaygroundRun } from '../src/playground/take.ts';
 import { labOf, patchedCode, Player } from './player.ts';
 import { workedCode, type Stack } from './saved.ts';
 
@@ -15,7 +15,7 @@ type Choice = Omit<Move, 'atMs'>;
 export interface Play {
   readonly player: Player;
   readonly script: Script;
-  readonly take: Take;
+  readonly take: PlaygroundRun;
 }
 
 /** From a click in a paused picture to a long look at a fault. */
@@ -64,8 +64,8 @@ function playerOf(lab: string, position: number): Player {
 }
 
 /** Returns the moves that the page offers, by their kind. Buttons count twice, because faults need work to disturb. */
-function choicesAt(take: Take, atMs: number, hasCrashes: boolean): Choice[][] {
-  const { pieces } = new Reel(take.film).at(atMs * 1000);
+function choicesAt(take: PlaygroundRun, atMs: number, hasCrashes: boolean): Choice[][] {
+  const { pieces } = new FilmIndex(take.film).at(atMs * 1000);
   const machines = pieces.filter((piece) => piece.kind === 'machine');
   const wires = pieces.filter((piece) => piece.kind === 'wire');
   const down = machines.filter(({ outage }) => outage === 'down').map(({ id }) => id);

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { ARCHIVE_START, archiveOf, readWork, withLayers, type Picked } from '@lockstep/handouts/archive';
+import { ARCHIVE_START, archiveOf, readWork, withLayers, type PickedFile } from '@lockstep/handouts/archive';
 import { downloadOf, problemOfNewFile } from '@lockstep/handouts/download';
 import { withOwnTests, type Files } from '@lockstep/handouts/files';
 import { linkTo, parseLink, parseSharedRun, type SharedRun } from '../src/shared-run.ts';
@@ -21,7 +21,7 @@ const [KV, RAFT] = [
   { id: 'kv', entry: 'kv.ts' },
   { id: 'raft', entry: 'raft.ts' },
 ];
-const filesIn = async (file: Picked, lab: typeof KV) => (await readWork([file], lab)).files;
+const filesIn = async (file: PickedFile, lab: typeof KV) => (await readWork([file], lab)).files;
 
 describe('a download', () => {
   const folders = [

@@ -1,9 +1,9 @@
-import { Reel } from '@lockstep/viewer/page/system';
+import { FilmIndex } from '@lockstep/viewer/page/system';
 import { commonAction, offeredAction } from '../src/lesson/clicks.ts';
 import type { Move } from '../src/playground/guide.ts';
 import { linesOf, nextEventMs } from '../src/playground/lines.ts';
 import { MOVE_MS, SLOWDOWN, withMove } from '../src/playground/moves.ts';
-import { dropOf, scriptOf, solvedAt, type Script, type Take } from '../src/playground/take.ts';
+import { dropOf, scriptOf, solvedAt, type Script, type PlaygroundRun } from '../src/playground/take.ts';
 import type { Player } from './player.ts';
 
 /**
@@ -33,7 +33,7 @@ export class Follower {
   readonly #nextPauseMs: () => number;
   readonly #opening: readonly Move[];
   #script: Script;
-  #take: Take | undefined;
+  #take: PlaygroundRun | undefined;
   #nowMs: number;
   #time: 'waits for a move' | 'paused' | 'playing';
   #movedAtMs = 0;
@@ -88,7 +88,7 @@ export class Follower {
     const take = await this.#runUntil(this.#nowMs);
     if (take.endMs < this.#nowMs) throw new Stuck(`the run has ended before "${name}"`);
     if (name.startsWith(DROP)) return this.#dropOf(name.slice(DROP.length), take);
-    const isOn = new Reel(take.film)
+    const isOn = new FilmIndex(take.film)
       .at(this.#nowMs * 1000)
       .pieces.flatMap((row) => (row.kind === 'row' ? (row.offers ?? []).map((one) => ({ ...one, row })) : []))
       .some(({ row, label, isOff }) => `${row.title}: ${label}`.startsWith(name) && isOff !== true);
@@ -97,7 +97,7 @@ export class Follower {
     return common ?? offeredAction(take, this.#nowMs, name);
   }
 
-  #dropOf(label: string, take: Take): Omit<Move, 'atMs'> {
+  #dropOf(label: string, take: PlaygroundRun): Omit<Move, 'atMs'> {
     const reply = take.messages.find(
       ({ id, isReply, atMs, endMs }) =>
         isReply && atMs <= this.#nowMs && this.#nowMs < endMs && take.film.labels?.[id]?.startsWith(label),
@@ -112,7 +112,7 @@ export class Follower {
     if (this.#time === 'playing') this.#nowMs += Math.round(this.#nextPauseMs() / SLOWDOWN);
   }
 
-  async #watch(what: string, find: (take: Take) => number | undefined): Promise<void> {
+  async #watch(what: string, find: (take: PlaygroundRun) => number | undefined): Promise<void> {
     const aheadMs = this.#time === 'playing' ? [PATIENCE_MS / 6, PATIENCE_MS / 2, PATIENCE_MS] : [0];
     for (const untilMs of aheadMs.map((ms) => this.#nowMs + ms)) {
       const atMs = find(await this.#runUntil(untilMs)) ?? Infinity;
@@ -121,7 +121,7 @@ export class Follower {
     throw new Stuck(`the player waits in vain for ${what}, while time ${this.#time}`);
   }
 
-  async #step(isThere: (take: Take) => boolean): Promise<void> {
+  async #step(isThere: (take: PlaygroundRun) => boolean): Promise<void> {
     this.#hesitate();
     this.#time = 'paused';
     const take = await this.#runUntil(this.#nowMs + PATIENCE_MS / 6);
@@ -132,7 +132,7 @@ export class Follower {
   }
 
   /** Prefers the latest line that the list already has. */
-  #findLine(take: Take, pattern: RegExp): number | undefined {
+  #findLine(take: PlaygroundRun, pattern: RegExp): number | undefined {
     const line =
       take.news.findLast(({ atMs, text }) => atMs <= this.#nowMs && pattern.test(text)) ??
       take.news.find(({ text }) => pattern.test(text));
@@ -140,7 +140,7 @@ export class Follower {
     return line?.atMs;
   }
 
-  #wonAtMs(take: Take): number | undefined {
+  #wonAtMs(take: PlaygroundRun): number | undefined {
     return this.#player.challenge && solvedAt(this.#player.challenge, take);
   }
 
@@ -148,7 +148,7 @@ export class Follower {
     return this.#nowMs >= (this.#wonAtMs(await this.#runUntil(this.#nowMs)) ?? Infinity);
   }
 
-  async #runUntil(atMs: number): Promise<Take> {
+  async #runUntil(atMs: number): Promise<PlaygroundRun> {
     if (this.#take !== undefined && this.#script.untilMs > atMs) return this.#take;
     this.#script = { ...this.#script, untilMs: atMs + 1 };
     return (this.#take = await this.#player.run(this.#script));

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { lessonsOf, recordLesson } from '../src/build/lessons.ts';
 import { COURSE_LESSON, lessonIdOf, type Clip, type Lesson, type Scene } from '../src/lesson/lesson.ts';
-import { find, holds, thingsAt } from '../src/lesson/look.ts';
+import { find, holds, sceneElementsAt } from '../src/lesson/look.ts';
 import { LABS } from './player.ts';
 
 const LESSONS = lessonsOf(LABS);
@@ -12,7 +12,7 @@ const wordsIn = (text = ''): number => text.split(/\s+/).filter(Boolean).length;
 
 /** The numbers that the course's two writers show. */
 function countersAt(take: Clip['take'], atMs: number): Map<string, number> {
-  const answers = find({ id: 'answer c[14]', text: '. = \\d+' }, thingsAt(take, atMs));
+  const answers = find({ id: 'answer c[14]', text: '. = \\d+' }, sceneElementsAt(take, atMs));
   return new Map(answers.map((one) => [one.id, Number(String(Reflect.get(one, 'text')).slice(4))]));
 }
 
@@ -39,7 +39,7 @@ describe.each([...LESSONS])('the lesson of %s', (id, lesson) => {
     const { clips } = await recordLesson(LABS, id, lesson);
     for (const [i, { take, targets }] of clips.entries()) {
       const { caption, claims, clicks, points = clicks } = scenes[i] as Scene;
-      const things = thingsAt(take, take.endMs);
+      const things = sceneElementsAt(take, take.endMs);
       expect(
         claims.filter((claim) => !holds(claim, things)),
         caption,
@@ -105,7 +105,7 @@ describe.each([...LESSONS].filter(([id]) => id !== COURSE_LESSON))('in the lesso
   test('the client gets a wrong answer from the naive design, and only from it', { tags: 'ci' }, async () => {
     const { clips } = await recordLesson(LABS, id, lesson);
     const wrong = clips.filter(({ take }) =>
-      holds({ kind: 'token', tone: 'bad' }, thingsAt(take, take.endMs)),
+      holds({ kind: 'token', tone: 'bad' }, sceneElementsAt(take, take.endMs)),
     );
     expect(new Set(wrong.map(({ isNaive }) => isNaive))).toEqual(new Set([true]));
     expect(clips.at(-1)?.isNaive).toBe(false);

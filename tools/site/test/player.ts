@@ -13,8 +13,8 @@ import { runInThisContext } from 'node:vm';
 import { playgroundOf } from '../src/build/playgrounds.ts';
 import { commonAction, offeredAction } from '../src/lesson/clicks.ts';
 import type { Challenge, Guide, Move } from '../src/playground/guide.ts';
-import { optionsFor, takeOf } from '../src/playground/play.ts';
-import { dropOf, scriptOf, type Script, type Take } from '../src/playground/take.ts';
+import { optionsFor, playgroundRunOf } from '../src/playground/play.ts';
+import { dropOf, scriptOf, type Script, type PlaygroundRun } from '../src/playground/take.ts';
 
 export const LABS: readonly LabInfo[] = await discoverLabs();
 
@@ -74,13 +74,13 @@ export class Player {
     return { ...script, moves };
   }
 
-  async play(clicks: readonly Click[], untilMs: number): Promise<Take> {
+  async play(clicks: readonly Click[], untilMs: number): Promise<PlaygroundRun> {
     return this.run(await this.script(clicks, untilMs));
   }
 
-  async run(script: Script): Promise<Take> {
+  async run(script: Script): Promise<PlaygroundRun> {
     const options = await optionsOf(this.#id, await this.#code);
-    return takeOf(await runSimulation({ ...options, ...optionsFor(options.lab, script) }), script);
+    return playgroundRunOf(await runSimulation({ ...options, ...optionsFor(options.lab, script) }), script);
   }
 }
 
@@ -100,7 +100,7 @@ function layerOf(id: string): Promise<Implementation> {
   return LAYERS.getOrInsertComputed(id, () => codeOf(id));
 }
 
-function actionIn(take: Take, atMs: number, name: string): Omit<Move, 'atMs'> {
+function actionIn(take: PlaygroundRun, atMs: number, name: string): Omit<Move, 'atMs'> {
   const message = take.messages.find((one) => name === `Drop ${one.from} → ${one.to}` && one.endMs > atMs);
   if (message !== undefined) return dropOf(message, take);
   return offeredAction(take, atMs, name);

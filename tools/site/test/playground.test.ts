@@ -1,6 +1,6 @@
 import { REPO_ROOT } from '@lockstep/runner';
 import type { Piece } from '@lockstep/simulator/picture';
-import { Reel } from '@lockstep/viewer/page/system';
+import { FilmIndex } from '@lockstep/viewer/page/system';
 import * as fc from 'fast-check';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,16 +8,16 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { playgroundOf } from '../src/build/playgrounds.ts';
 import { linesOf } from '../src/playground/lines.ts';
-import { scriptOf, solvedAt, type Take } from '../src/playground/take.ts';
+import { scriptOf, solvedAt, type PlaygroundRun } from '../src/playground/take.ts';
 import { codeOf, labOf, LABS, Player, type Click } from './player.ts';
 import { SOLUTIONS } from './solutions.ts';
 
 const clicksOf = (lab: string, id: string): Click[] => SOLUTIONS[lab]?.[id]?.slice(1) as Click[];
-const piecesAt = ({ film }: Take, atMs: number): readonly Piece<string>[] =>
-  new Reel(film).at(atMs * 1000).pieces;
+const piecesAt = ({ film }: PlaygroundRun, atMs: number): readonly Piece<string>[] =>
+  new FilmIndex(film).at(atMs * 1000).pieces;
 
 /** Keeps what a page shows of a recording. Raft's messages are in its paper, but the others would reveal a design. */
-function recordingOf(lab: string, take: Take): Take {
+function recordingOf(lab: string, take: PlaygroundRun): PlaygroundRun {
   const { film, verdict, messages, endMs } = take;
   const frames = film.frames.map((frame) => ({
     ...frame,
@@ -43,7 +43,7 @@ describe.each(Object.keys(SOLUTIONS))('the playground of %s', (lab) => {
   const { challenges } = new Player(lab).guide;
 
   test('the recordings are what our code does, and each solves its challenge (update them with -u)', async () => {
-    const recordings: Record<string, Take> = {};
+    const recordings: Record<string, PlaygroundRun> = {};
     for (const challenge of challenges) {
       const [untilMs = 0, ...clicks] = SOLUTIONS[lab]?.[challenge.id] ?? [];
       const take = await new Player(lab, challenge.id).play(clicks, untilMs);

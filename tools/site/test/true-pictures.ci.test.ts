@@ -1,7 +1,7 @@
 import { REPO_ROOT } from '@lockstep/runner';
 import { runSimulation } from '@lockstep/simulator/node';
 import type { Film, Token } from '@lockstep/simulator/picture';
-import { Reel } from '@lockstep/viewer/page/system';
+import { FilmIndex } from '@lockstep/viewer/page/system';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import demos from '../../../labs/shardkv/src/demos.ts';
@@ -12,7 +12,7 @@ import { SOLUTIONS } from './solutions.ts';
 function tokensAt(film: Film | undefined, atMs = Infinity): Record<string, string> {
   const marked = ({ text, tone, isLocked }: Token<string>): string =>
     `${text}${tone === 'bad' ? ' !' : ''}${isLocked === true ? ' #' : ''}`;
-  const { pieces = [] } = film === undefined ? {} : new Reel(film).at(atMs * 1000);
+  const { pieces = [] } = film === undefined ? {} : new FilmIndex(film).at(atMs * 1000);
   return Object.fromEntries(pieces.flatMap((one) => (one.kind === 'token' ? [[one.id, marked(one)]] : [])));
 }
 

@@ -1,4 +1,4 @@
-import type { FailureReport, Reported, Told } from '@lockstep/simulator/failure';
+import type { FailureReport, ReportInput, StoredSentence } from '@lockstep/simulator/failure';
 import type { Film } from '@lockstep/simulator/picture';
 import type {
   PhraseOfText,
@@ -58,13 +58,13 @@ export interface PageLanguage {
 }
 
 /** A failure in English or in the page's language, and the data from which to word it in another language. */
-export interface WordedFailure {
+export interface LocalizedFailure {
   readonly report: FailureReport;
-  readonly reported: Reported;
+  readonly reported: ReportInput;
 }
 
 /** The violated property, and where the violation was detected. */
-export interface FailureView extends Told, WordedFailure {
+export interface FailureView extends StoredSentence, LocalizedFailure {
   readonly headline: string;
   readonly prints?: Prints;
   /** Absent if the process died, because then the time is unknown. */
@@ -73,7 +73,7 @@ export interface FailureView extends Told, WordedFailure {
   /** The sequence number of the event that decided the failure, if that isn't the violation. */
   readonly event?: number;
   /** The first thing that went wrong, unless that is the violation itself. */
-  readonly mistake?: Told & {
+  readonly mistake?: StoredSentence & {
     readonly headline: string;
     readonly atMs: number;
     readonly node?: string | undefined;

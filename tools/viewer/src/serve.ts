@@ -16,7 +16,7 @@ export interface RunServer {
 }
 
 /** A page that is being served. */
-export interface Serving {
+export interface PageServer {
   /** The URL includes the token, which every request needs. */
   readonly url: string;
   readonly server: Server;
@@ -26,7 +26,7 @@ export interface Serving {
 const MAX_BODY = 65_536;
 
 /** Serves a run's page on the loopback interface. */
-export async function serveRun(view: RunView, runs: RunServer): Promise<Serving> {
+export async function serveRun(view: RunView, runs: RunServer): Promise<PageServer> {
   const token = randomBytes(24).toString('hex');
   const page = await renderRunPage(view, { token });
   const server = createServer((request, response) => {

@@ -8,19 +8,19 @@ import {
   nodesOf,
   Phrases,
   roleOf,
-  toldBy,
+  toStoredSentence,
   type Failure,
   type PhraseOfText,
-  type Reported,
+  type ReportInput,
   type Sentence,
   type SourceLines,
   type StateChange,
   type TraceEvent,
 } from '@lockstep/test-harness/trace';
 import { isRoleState } from './page/roles.ts';
-import type { FailureView, RunView, WordedFailure } from './run-view.ts';
+import type { FailureView, RunView, LocalizedFailure } from './run-view.ts';
 
-type Explanation = NonNullable<Reported['verdict']['explanation']>;
+type Explanation = NonNullable<ReportInput['verdict']['explanation']>;
 
 /** A recorded run. */
 export interface RecordedRun {
@@ -126,12 +126,12 @@ export function viewOf(recorded: RecordedRun, facts: ViewFacts, failure?: ShownF
 }
 
 /** Puts a verdict into English. */
-export function wordedFailure(verdict: Reported['verdict'], seed: string): WordedFailure {
+export function localizedFailure(verdict: ReportInput['verdict'], seed: string): LocalizedFailure {
   return { report: describeFailure({ verdict, seed }), reported: { verdict, seed } };
 }
 
 /** A verdict's fields are in another order once it has been read from a file, but its page must have the same bytes. */
-function reportedPart({ stack, explanation, ...verdict }: Failure['verdict']): Reported['verdict'] {
+function reportedPart({ stack, explanation, ...verdict }: Failure['verdict']): ReportInput['verdict'] {
   const common = ({ kind, property, message, phrase, atMs }: Explanation): Explanation => ({
     kind,
     property,
@@ -153,7 +153,7 @@ function failureView(
   const reported = {
     verdict: reportedPart(verdict),
     seed,
-    circumstances: empty === undefined ? circumstances : [...circumstances, toldBy(empty)],
+    circumstances: empty === undefined ? circumstances : [...circumstances, toStoredSentence(empty)],
     ...(threw && { threw }),
     ...(cited && { lines: { cited } }),
     ...(traceHash !== undefined && { traceHash }),

@@ -6,7 +6,7 @@ import { spreadAxis, trueAxis } from '../src/page/axis.ts';
 import { firstStep } from '../src/page/first-step.ts';
 import { placeLabel } from '../src/page/labels.ts';
 import { Run } from '../src/page/run.ts';
-import { fittedLabel, fittedToken } from '../src/page/system/shapes.tsx';
+import { truncateLabel, truncateToken } from '../src/page/system/shapes.tsx';
 import type { FailureView } from '../src/run-view.ts';
 
 const NODES = ['n1', 'n2', 'g1a', 'g1b', 'g2a'];
@@ -77,11 +77,11 @@ test("a label moves along its arrow until it's clear of the others, or else is l
 });
 
 test("a server's label keeps its number", () => {
-  const labels = ['ballot 22', 'ballot 1024', '提案编号 22'].map((text) => fittedLabel(text, 68, 12));
+  const labels = ['ballot 22', 'ballot 1024', '提案编号 22'].map((text) => truncateLabel(text, 68, 12));
   expect(labels).toEqual(['ballot 22', '#1024', '#22']);
 });
 
 test('a token that is too narrow loses its words before its value', () => {
-  expect(fittedToken('x should be "a"', 148)).toBe('x should be "a"');
-  expect(fittedToken('k0 should be "…#9#15#17"', 148)).toMatch(/^k0 s.*… "…#9#15#17"$/);
+  expect(truncateToken('x should be "a"', 148)).toBe('x should be "a"');
+  expect(truncateToken('k0 should be "…#9#15#17"', 148)).toMatch(/^k0 s.*… "…#9#15#17"$/);
 });

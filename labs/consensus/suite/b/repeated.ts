@@ -7,7 +7,7 @@ import { reliable } from '../shared/networks.ts';
 const ROUNDS = 4;
 /** Duplicates arrive after a leader's first messages, but before a heartbeat can repair the damage. */
 const AGAIN_MS = 40;
-const LOOK_MS = 0.5;
+const POLL_MS = 0.5;
 
 /** Delivers every request twice. */
 function twice(): NetworkModel {
@@ -45,14 +45,14 @@ export const repeated = defineTest<Cluster>({
       const crashedMs = cluster.world.now;
       const leader = await cluster.world.until(() => cluster.claimants()[0], {
         withinMs: LEADER_MS,
-        everyMs: LOOK_MS,
+        everyMs: POLL_MS,
         violation: () => cluster.liveness('leader election', 'another leader', crashedMs),
       });
       cluster.network.use(reliable());
       const from = cluster.world.now;
       const kept = await cluster.start(leader, `kept ${round}`);
       if (kept !== undefined)
-        await cluster.untilApplied(leader, kept.index, { withinMs: LEADER_MS, everyMs: LOOK_MS });
+        await cluster.untilApplied(leader, kept.index, { withinMs: LEADER_MS, everyMs: POLL_MS });
       if (cluster.world.now - from < AGAIN_MS)
         cluster.reached('a new leader committed a command before its first message came again');
       await cluster.sleep(Math.max(0, from + AGAIN_MS + 1 - cluster.world.now));

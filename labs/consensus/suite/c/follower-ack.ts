@@ -1,5 +1,5 @@
 import type { Cluster } from '@lockstep/lab-raft/cluster';
-import { committedAt, goOnWithout, leaderWithOneFollower, lossyDisk } from '@lockstep/lab-raft/steps';
+import { committedAt, commitWithout, leaderWithOneFollower, lossyDisk } from '@lockstep/lab-raft/steps';
 import { defineTest } from '@lockstep/test-harness/suite';
 import { reliable } from '../shared/networks.ts';
 
@@ -24,6 +24,6 @@ export const followerAck = defineTest<Cluster>({
     if ((await committedAt(cluster, leader)) !== undefined) cluster.reached(SITUATION);
     cluster.crash(near);
     cluster.disconnect(leader);
-    await goOnWithout(cluster, leader, [near, far]);
+    await commitWithout(cluster, leader, [near, far]);
   },
 });

@@ -8,7 +8,7 @@ import { reliable } from '../shared/networks.ts';
 
 const COMMANDS = 50;
 const MISSED = 100;
-const LOOK_MS = 0.1;
+const POLL_MS = 0.1;
 
 /** Measures the three things that every algorithm has to do. `lockstep compare` prints the results. */
 export const costs = defineTest<Cluster>({
@@ -51,7 +51,7 @@ async function aNewLeader(cluster: Cluster): Promise<void> {
   cluster.crash(old);
   const leader = await world.until(() => cluster.claimants()[0], {
     withinMs: LEADER_MS,
-    everyMs: LOOK_MS,
+    everyMs: POLL_MS,
     violation: () => cluster.liveness('leader election', 'another leader', from),
   });
   world.bound('calls to elect a new leader', cluster.calls - calls, { atMost: FAILOVER_CALLS, of: 'calls' });
@@ -72,7 +72,7 @@ async function anAbsence(cluster: Cluster): Promise<void> {
   const before = world.counters();
   const from = world.now;
   cluster.restart(follower);
-  await cluster.untilApplied(follower, last, { withinMs: LEADER_MS, everyMs: LOOK_MS });
+  await cluster.untilApplied(follower, last, { withinMs: LEADER_MS, everyMs: POLL_MS });
   const after = world.counters();
   world.bound('calls to catch up after a restart', after.calls - before.calls, {
     atMost: CATCH_UP_CALLS,
@@ -89,7 +89,7 @@ async function commit(cluster: Cluster, leader: string, operation: string): Prom
   const started = await cluster.start(leader, operation);
   if (started === undefined)
     return cluster.world.fail(commandRejected(cluster, leader, say('rejected without a fault', {})));
-  await cluster.untilApplied(leader, started.index, { withinMs: LEADER_MS, everyMs: LOOK_MS });
+  await cluster.untilApplied(leader, started.index, { withinMs: LEADER_MS, everyMs: POLL_MS });
 }
 
 function rounded(value: number): number {

@@ -1,6 +1,6 @@
 import type { SharedPart } from '../../src/shared.ts';
 import { scaledWorlds } from '../scale/tests.ts';
-import { drawnWorlds, roundWorlds } from '../worlds/tests.ts';
+import { randomWorlds, roundWorlds } from '../worlds/tests.ts';
 import { costs } from './costs.ts';
 
 /** Tests with mixed faults on bad networks, and tests of costs. */
@@ -17,7 +17,7 @@ export const partE: SharedPart = {
       points: 0.5,
     },
     ...roundWorlds,
-    ...drawnWorlds,
+    ...randomWorlds,
     ...scaledWorlds,
     {
       from: 'raft/B/count',

@@ -1,7 +1,7 @@
-import type { Shared } from '../../src/shared.ts';
+import type { SharedTest } from '../../src/shared.ts';
 
 /** The Raft lab's tests whose seeds pick sizes, counts and durations. */
-export const scaledWorlds: readonly Shared[] = [
+export const scaledWorlds: readonly SharedTest[] = [
   {
     from: 'raft/E/scale-worlds',
     title: 'Long logs and large commands',

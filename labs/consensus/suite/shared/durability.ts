@@ -1,8 +1,8 @@
-import type { Shared } from '../../src/shared.ts';
+import type { SharedTest } from '../../src/shared.ts';
 
 /* Tests of durability in which the service takes snapshots. Part C runs their scenarios without snapshots. */
 
-export const ownEntry: Shared = {
+export const ownEntry: SharedTest = {
   from: 'raft/E/own-entry',
   title: 'The leader counts its own copy only once it is durable',
   about:
@@ -12,7 +12,7 @@ export const ownEntry: Shared = {
   points: 0.5,
 };
 
-export const lostWrites: Shared = {
+export const lostWrites: SharedTest = {
   from: 'raft/E/lost-writes',
   title: 'A crash loses some unconfirmed writes',
   about:
@@ -22,7 +22,7 @@ export const lostWrites: Shared = {
   points: 0.5,
 };
 
-export const plainCommands: Shared = {
+export const plainCommands: SharedTest = {
   from: 'raft/E/plain-commands',
   title: 'Empty and falsy commands',
   about:

@@ -1,9 +1,9 @@
 import { drawQuietRounds, REPLICATION } from '@lockstep/lab-raft/steps';
 import { drawShortRounds, ROUND_FAULTS } from '@lockstep/test-harness/services';
-import type { Shared } from '../../src/shared.ts';
+import type { SharedTest } from '../../src/shared.ts';
 
 /** The Raft lab's tests whose seeds pick the cluster as well as the faults. */
-export const drawnWorlds: readonly Shared[] = [
+export const randomWorlds: readonly SharedTest[] = [
   {
     from: 'raft/E/worlds',
     title: 'Random faults',
@@ -38,7 +38,7 @@ export const drawnWorlds: readonly Shared[] = [
   },
 ];
 
-export const repairWorlds: Shared = {
+export const repairWorlds: SharedTest = {
   from: 'raft/E/repair-worlds',
   title: 'A restart soon after a log is repaired',
   about:
@@ -51,7 +51,7 @@ export const repairWorlds: Shared = {
 };
 
 /** The Raft lab's tests in which the cluster never recovers between faults. They're shorter here, like the suite. */
-export const roundWorlds: readonly Shared[] = [
+export const roundWorlds: readonly SharedTest[] = [
   {
     from: 'raft/E/round-worlds',
     title: 'Short rounds of bare majorities',
@@ -72,7 +72,7 @@ export const roundWorlds: readonly Shared[] = [
   },
 ];
 
-export const partitionWorlds: Shared = {
+export const partitionWorlds: SharedTest = {
   from: 'raft/B/partition-worlds',
   title: 'Leaders are cut off as soon as they win',
   about:
@@ -82,7 +82,7 @@ export const partitionWorlds: Shared = {
   points: 0,
 };
 
-export const commitWorlds: Shared = {
+export const commitWorlds: SharedTest = {
   from: 'raft/B/commit-worlds',
   title: 'Leaders are cut off as soon as they commit',
   about:
@@ -97,7 +97,7 @@ const QUIET =
   'accepted, and every connected server must apply as much as the leader.';
 
 /** The tests that end each round with a quiet period. */
-export const quietWorlds: Readonly<Record<'B' | 'C' | 'D', Shared>> = {
+export const quietWorlds: Readonly<Record<'B' | 'C' | 'D', SharedTest>> = {
   B: {
     from: 'raft/B/quiet-worlds',
     title: 'Servers catch up without a new command',

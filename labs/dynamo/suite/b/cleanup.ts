@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
-import type { Look } from '../../src/boot.ts';
+import type { ClientRead } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
-import { boundNothing, boundRemains } from '../shared/costs.ts';
+import { boundEmptyDisks, boundRemovedKeys } from '../shared/costs.ts';
 import { EMPTY_BYTES, FORGET_MS, SETTLE_MS } from '../shared/limits.ts';
 import { awaitCleanup, CART, keyNames, reboot } from '../shared/steps.ts';
 
@@ -23,7 +23,7 @@ const forgotten = defineTest<Cluster>({
       keys.map(async (key) => cluster.remove(cluster.at(1), key, await cluster.read(cluster.at(1), key))),
     );
     await cluster.world.sleep(SETTLE_MS);
-    await boundRemains(cluster, { keys, valueBytes: 0 });
+    await boundRemovedKeys(cluster, { keys, valueBytes: 0 });
   },
 });
 
@@ -54,8 +54,8 @@ const anew = defineTest<Cluster>({
 });
 
 /** Writes the key three times and removes it, and waits for the cleanup. Returns what clients read after each write. */
-async function writeAndForget(cluster: Cluster, server: string): Promise<(Look | undefined)[]> {
-  const looks: (Look | undefined)[] = [];
+async function writeAndForget(cluster: Cluster, server: string): Promise<(ClientRead | undefined)[]> {
+  const looks: (ClientRead | undefined)[] = [];
   for (let i = 0; i < 3; i++) {
     await cluster.put(server, CART, looks.at(-1));
     looks.push(await cluster.read(server, CART));
@@ -145,7 +145,7 @@ const reading = defineTest<Cluster>({
         await world.sleep(1000);
       }
     });
-    boundNothing(cluster);
+    boundEmptyDisks(cluster);
   },
 });
 

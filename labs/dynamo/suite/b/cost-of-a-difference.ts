@@ -3,7 +3,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { boundDifference } from '../shared/costs.ts';
 import { DIFFERENCE_SHARE } from '../shared/limits.ts';
-import { CART, cutApart, keyNames } from '../shared/steps.ts';
+import { CART, isolateAll, keyNames } from '../shared/steps.ts';
 
 const FILLING = { keys: keyNames(400), valueBytes: 300 };
 
@@ -61,7 +61,7 @@ export const costOfARestart = defineTest<Cluster>({
       atMost: DIFFERENCE_SHARE * (keys.length + contested.length) * valueBytes,
       of: 'bytes',
     });
-    cutApart(cluster);
+    isolateAll(cluster);
     await cluster.look(changed);
   },
 });
@@ -87,7 +87,7 @@ export const comparedIsDurable = defineTest<Cluster>({
     await world.sleep(1500);
     cluster.crash(stalled);
     await cluster.settle([]);
-    cutApart(cluster);
+    isolateAll(cluster);
     await cluster.look([CART]);
   },
 });

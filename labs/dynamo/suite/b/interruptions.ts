@@ -1,8 +1,8 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { boundNothing } from '../shared/costs.ts';
+import { boundEmptyDisks } from '../shared/costs.ts';
 import { SETTLE_MS } from '../shared/limits.ts';
-import { awaitCleanup, CART, cutApart, keyNames, LONG_KEY, reboot } from '../shared/steps.ts';
+import { awaitCleanup, CART, isolateAll, keyNames, LONG_KEY, reboot } from '../shared/steps.ts';
 
 const comparedLater = defineTest<Cluster>({
   id: 'dynamo/B/compared-later',
@@ -17,13 +17,13 @@ const comparedLater = defineTest<Cluster>({
     await cluster.ready();
     for (const key of keys) await cluster.put(writer, key);
     await cluster.settle([]);
-    cutApart(cluster);
+    isolateAll(cluster);
     for (const change of ['put', 'remove'] as const) {
       for (const key of keys) await cluster[change](writer, key, await cluster.read(writer, key));
       await reboot(cluster, [writer]);
       await cluster.sleep(2000);
       await cluster.settle([]);
-      cutApart(cluster);
+      isolateAll(cluster);
       await cluster.look(keys);
     }
   },
@@ -43,7 +43,7 @@ const sameVersions = defineTest<Cluster>({
     cluster.split([writer]);
     for (const server of [remover, writer]) await cluster.put(server, CART);
     await cluster.sleep(1000);
-    cutApart(cluster);
+    isolateAll(cluster);
     await cluster.remove(remover, CART, await cluster.read(writer, CART));
     await reboot(cluster, [remover]);
     for (const server of [remover, writer]) {
@@ -73,7 +73,7 @@ const restarted = defineTest<Cluster>({
     await cluster.sleep(1000);
     cluster.crash(first, second);
     await awaitCleanup(cluster);
-    boundNothing(cluster);
+    boundEmptyDisks(cluster);
   },
 });
 

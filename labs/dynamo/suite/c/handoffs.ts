@@ -2,12 +2,12 @@ import { compose, disk, labrpc } from '@lockstep/test-harness/faults';
 import { LinkTrap } from '@lockstep/test-harness/services';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { boundNothing } from '../shared/costs.ts';
+import { boundEmptyDisks } from '../shared/costs.ts';
 import {
   awaitCleanup,
   CART,
   crashReceiver,
-  cutApart,
+  isolateAll,
   keyNames,
   LONG_KEY,
   ONE_COPY,
@@ -33,7 +33,7 @@ const counters = defineTest<Cluster>({
     }
     await cluster.remove(cluster.at(0), LONG_KEY, await cluster.read(cluster.at(0), LONG_KEY));
     await awaitCleanup(cluster);
-    boundNothing(cluster);
+    boundEmptyDisks(cluster);
     for (let i = 0; i < 100; i++) {
       await cluster.put(cluster.at(i), CART, await cluster.read(cluster.at(i), CART));
       // The pause lets the server that doesn't own the key hand it off, and delete its hint.
@@ -85,7 +85,7 @@ const formerMember = defineTest<Cluster>({
     const [leaving, joining] = [cluster.at(0), cluster.at(1)];
     await cluster.ready();
     await cluster.put(leaving, LONG_KEY);
-    cutApart(cluster);
+    isolateAll(cluster);
     cluster.world.useDisk(leaving, disk({ writeMs: [20, 20], survival: 0 }));
     await cluster.world.uncut(() => cluster.setMembers(leaving, [joining], 1));
     await reboot(cluster, [leaving]);
@@ -95,7 +95,7 @@ const formerMember = defineTest<Cluster>({
     await cluster.settle([LONG_KEY]);
     await cluster.remove(joining, LONG_KEY, await cluster.read(joining, LONG_KEY));
     await awaitCleanup(cluster);
-    boundNothing(cluster);
+    boundEmptyDisks(cluster);
   },
 });
 

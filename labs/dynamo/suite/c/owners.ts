@@ -2,12 +2,12 @@ import { uniformDelay } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
-import { boundDisks, boundNothing } from '../shared/costs.ts';
+import { boundDisks, boundEmptyDisks } from '../shared/costs.ts';
 import { SETTLE_MS } from '../shared/limits.ts';
 import {
   awaitCleanup,
   CART,
-  cutApart,
+  isolateAll,
   fill,
   healDuring,
   keyNames,
@@ -44,7 +44,7 @@ const placed = defineTest<Cluster>({
     boundDisks(cluster, FEW);
     for (const key of keys) await cluster.remove(writer, key, await cluster.read(writer, key));
     await awaitCleanup(cluster);
-    boundNothing(cluster);
+    boundEmptyDisks(cluster);
   },
 });
 
@@ -62,7 +62,7 @@ const readAnywhere = defineTest<Cluster>({
     await cluster.put(cluster.at(0), CART);
     await cluster.settle([CART]);
     for (const server of cluster.servers.slice(1)) {
-      cutApart(cluster);
+      isolateAll(cluster);
       await healDuring(cluster, server, () => cluster.read(server, CART));
     }
   },
@@ -83,7 +83,7 @@ const hints = defineTest<Cluster>({
     await cluster.ready();
     // A server that is still comparing its keys after the boot wouldn't try to send its hints.
     await cluster.sleep(1000);
-    cutApart(cluster);
+    isolateAll(cluster);
     cluster.expectAnswers([]);
     const largeBytes = 2 * keys.length * valueBytes;
     await Promise.all(keys.map((key, i) => cluster.put(cluster.at(i), key, undefined, largeBytes)));

@@ -2,10 +2,10 @@ import { uniformDelay } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { boundDisks, boundShares } from '../shared/costs.ts';
-import { fill, PLACED, THREE_COPIES } from '../shared/steps.ts';
+import { fill, PLACEMENT_DATA, THREE_COPIES } from '../shared/steps.ts';
 
 /** Larger values leave room for the metadata of three writers. */
-const REPLACED = { ...PLACED, valueBytes: 1000 };
+const REPLACED = { ...PLACEMENT_DATA, valueBytes: 1000 };
 
 const ring = defineTest<Cluster>({
   id: 'dynamo/C/ring',
@@ -21,8 +21,8 @@ const ring = defineTest<Cluster>({
       cluster.put(server, key, await cluster.read(server, key));
     await cluster.ready();
     for (let round = 0; round < 3; round++) {
-      await Promise.all(PLACED.keys.map((key, i) => replace(cluster.at(i + round), key)));
-      await cluster.settle(PLACED.keys.slice(0, 5));
+      await Promise.all(PLACEMENT_DATA.keys.map((key, i) => replace(cluster.at(i + round), key)));
+      await cluster.settle(PLACEMENT_DATA.keys.slice(0, 5));
     }
     boundShares(cluster);
     boundDisks(cluster, REPLACED);
@@ -38,12 +38,12 @@ const placement = defineTest<Cluster>({
     '§4.3).',
   points: 2,
   servers: 6,
-  settings: { ...THREE_COPIES, valueBytes: PLACED.valueBytes },
+  settings: { ...THREE_COPIES, valueBytes: PLACEMENT_DATA.valueBytes },
   async run(cluster) {
     await cluster.ready();
-    await fill(cluster, PLACED.keys);
-    await cluster.settle(PLACED.keys.slice(0, 20));
-    boundDisks(cluster, PLACED);
+    await fill(cluster, PLACEMENT_DATA.keys);
+    await cluster.settle(PLACEMENT_DATA.keys.slice(0, 20));
+    boundDisks(cluster, PLACEMENT_DATA);
     boundShares(cluster);
   },
 });

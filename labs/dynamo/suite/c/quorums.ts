@@ -1,8 +1,8 @@
 import { compose, disk, promptDisk, slowDirection, slowLinks } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
-import { PROMPT, type Cluster } from '../../src/cluster.ts';
+import { CONTRACT_WAIT, type Cluster } from '../../src/cluster.ts';
 import { FORGET_MS, SETTLE_MS } from '../shared/limits.ts';
-import { CART, cutApart, healDuring, THREE_COPIES } from '../shared/steps.ts';
+import { CART, isolateAll, healDuring, THREE_COPIES } from '../shared/steps.ts';
 
 /** Long enough for a client's next request to overtake a message, but too short to justify a stand-in. */
 const LAG_MS = 20;
@@ -69,7 +69,7 @@ const ownerAway = defineTest<Cluster>({
     // Code may favor some owners, so each one takes a turn.
     for (const [i, away] of cluster.servers.entries()) {
       const [first, second] = [cluster.at(i + 1), cluster.at(i + 2)];
-      cluster.patience = PROMPT;
+      cluster.patience = CONTRACT_WAIT;
       await cluster.put(first, CART);
       const look = await cluster.read(away, CART);
       cluster.split([away]);
@@ -94,7 +94,7 @@ const durable = defineTest<Cluster>({
   settings: { copies: 2, quorum: 2, tracesCausality: true },
   async run(cluster) {
     await cluster.ready();
-    cluster.patience = { ...PROMPT, withinMs: SETTLE_MS };
+    cluster.patience = { ...CONTRACT_WAIT, withinMs: SETTLE_MS };
     for (const slow of cluster.servers) {
       cluster.world.useDisk(slow, disk({ writeMs: [LAG_MS, LAG_MS] }));
       await cluster.put(cluster.at(0), CART);
@@ -112,7 +112,7 @@ const byDefault = defineTest<Cluster>({
   settings: { copies: 3 },
   async run(cluster) {
     await cluster.ready();
-    cutApart(cluster);
+    isolateAll(cluster);
     for (const server of cluster.servers) {
       await cluster.put(server, CART);
       await cluster.remove(server, CART, await cluster.read(server, CART));

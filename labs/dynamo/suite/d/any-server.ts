@@ -1,9 +1,9 @@
 import { disk } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
-import { PROMPT, type Cluster } from '../../src/cluster.ts';
+import { CONTRACT_WAIT, type Cluster } from '../../src/cluster.ts';
 import { boundData } from '../shared/costs.ts';
 import { SETTLE_MS } from '../shared/limits.ts';
-import { CART, cutApart, ONE_COPY, reboot } from '../shared/steps.ts';
+import { CART, isolateAll, ONE_COPY, reboot } from '../shared/steps.ts';
 
 const counter = defineTest<Cluster>({
   id: 'dynamo/D/counter-anywhere',
@@ -39,8 +39,8 @@ const counterAlone = defineTest<Cluster>({
     await cluster.ready();
     for (const server of cluster.servers) await add(server, 1);
     await cluster.settleData(['visits']);
-    cutApart(cluster);
-    cluster.patience = { ...PROMPT, withinMs: SETTLE_MS };
+    isolateAll(cluster);
+    cluster.patience = { ...CONTRACT_WAIT, withinMs: SETTLE_MS };
     for (const server of cluster.servers) {
       cluster.world.useDisk(server, disk({ writeMs: [10, 10], survival: 0 }));
       await Promise.all([add(server, 10), add(server, 100)]);
@@ -64,7 +64,7 @@ const set = defineTest<Cluster>({
   async run(cluster) {
     const { world, servers } = cluster;
     await cluster.ready();
-    cutApart(cluster);
+    isolateAll(cluster);
     for (const member of [...servers, 'lamp'])
       await Promise.all(servers.map((server) => cluster.update(server, CART, { kind: 'insert', member })));
     await cluster.settleData([CART]);

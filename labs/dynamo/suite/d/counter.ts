@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { boundData } from '../shared/costs.ts';
-import { cutApart } from '../shared/steps.ts';
+import { isolateAll } from '../shared/steps.ts';
 
 /** Tests the `add` update. */
 export const counter = defineTest<Cluster>({
@@ -17,7 +17,7 @@ export const counter = defineTest<Cluster>({
     for (const [i, server] of cluster.servers.entries())
       await cluster.update(server, 'visits', { kind: 'add', amount: i + 1 });
     await cluster.settleData(['visits']);
-    cutApart(cluster);
+    isolateAll(cluster);
     for (const amount of [10, -3]) {
       for (const server of cluster.servers) await cluster.update(server, 'visits', { kind: 'add', amount });
       cluster.crash(cluster.at(0));

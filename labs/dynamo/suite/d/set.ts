@@ -1,6 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { cutApart } from '../shared/steps.ts';
+import { isolateAll } from '../shared/steps.ts';
 
 /** Tests the `insert` and `erase` updates. */
 export const set = defineTest<Cluster>({
@@ -21,7 +21,7 @@ export const set = defineTest<Cluster>({
     await cluster.ready();
     await change(left, 'insert', 'book', 'lamp', 'pen', 'tea');
     await cluster.settleData(['cart']);
-    cutApart(cluster);
+    isolateAll(cluster);
     await change(left, 'erase', 'book', 'lamp');
     await change(right, 'insert', 'lamp', 'cup');
     await change(left, 'insert', 'mug');

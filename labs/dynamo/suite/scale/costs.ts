@@ -24,7 +24,7 @@ import {
   RETRIES_PER_SECOND,
   SERVER_BYTES,
 } from '../shared/limits.ts';
-import type { Stage, Sides } from './stage.ts';
+import type { Stage, FaultSides } from './stage.ts';
 import { below, forCluster } from '../shared/steps.ts';
 import type { Workload } from './workload.ts';
 
@@ -47,7 +47,7 @@ function restBytes(cluster: Cluster, ms: number): number {
 }
 
 /** Converged replicas must be almost silent, however many keys they hold and whatever happened before. */
-export async function boundRest(cluster: Cluster): Promise<void> {
+export async function boundIdleTraffic(cluster: Cluster): Promise<void> {
   const { world } = cluster;
   // Wait first, because slow replicas may still be replying to the last reads.
   await world.sleep(ANSWER_MS);
@@ -74,7 +74,7 @@ export async function boundReads(stage: Stage, workload: Workload): Promise<void
  * a correct server may keep resending its data to them. A server may also contact the reachable servers more often
  * than usual, so those servers share the whole cluster's budget.
  */
-export async function boundOutage(stage: Stage, { present, isLeaky }: Sides): Promise<void> {
+export async function boundOutage(stage: Stage, { present, isLeaky }: FaultSides): Promise<void> {
   const { cluster, step, extraMs } = stage;
   const { world } = cluster;
   if (present.length === 0 || isLeaky === true || extraMs > 0 || step.scale.duplicateMs > 0) return;

@@ -1,10 +1,10 @@
 import type { NodeId } from '@lockstep/api';
 import { uniformDelay } from '@lockstep/test-harness/faults';
-import type { Look } from '../../src/boot.ts';
+import type { ClientRead } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { broken } from '../../src/words.ts';
 import { QUIET_MS } from '../shared/limits.ts';
-import { among, LENIENT } from './stage.ts';
+import { among, LENIENT_WAIT } from './stage.ts';
 import type { Stage } from './stage.ts';
 import {
   boundBalance,
@@ -12,7 +12,7 @@ import {
   boundDifference,
   boundOutage,
   boundRemaining,
-  boundRest,
+  boundIdleTraffic,
   holdsOnly,
 } from './costs.ts';
 import type { Contents } from './costs.ts';
@@ -57,19 +57,19 @@ export class KeyWorkload implements Workload {
   /** True in part B and later, where repairs must be cheap and tombstones must be deleted. */
   readonly #isFrugal: boolean;
   /** Every key so far, with its versions when the replicas last converged. */
-  readonly #keys = new Map<string, Look | undefined>();
+  readonly #keys = new Map<string, ClientRead | undefined>();
   /** The current step's keys. */
   #batch: readonly string[] = [];
   #steps = 0;
   /** The removed keys that clients keep reading during a cleanup. */
   #markers: readonly string[] = [];
   /** The first read of the frequently written key. Clients keep using its context. */
-  #oldest: Look | undefined;
+  #oldest: ClientRead | undefined;
   /**
    * The state of the key to which clients repeatedly write the same value: its expected number of versions, and its
    * last read.
    */
-  #equal: { count: number; look?: Look } = { count: 0 };
+  #equal: { count: number; look?: ClientRead } = { count: 0 };
 
   constructor(cluster: Cluster, plan: Plan, isFrugal: boolean) {
     this.#cluster = cluster;
@@ -217,7 +217,7 @@ export class KeyWorkload implements Workload {
     if (!this.#isFrugal) return;
     // Skip this measurement if there are late duplicates or long keys, because both increase the traffic.
     const hasLongKeys = [...this.#keys.keys()].some((key) => key.length > LONG_KEY);
-    if (duplicateMs === 0 && !hasLongKeys) await boundRest(cluster);
+    if (duplicateMs === 0 && !hasLongKeys) await boundIdleTraffic(cluster);
     if (valueBytes < EVEN_BYTES.least || valueBytes > EVEN_BYTES.most) return;
     if (!stage.isLocal) return boundBalance(stage, keys);
     const { present } = await stage.cause({ kind: 'cut', size: 'one', first: step.busy });
@@ -243,7 +243,7 @@ export class KeyWorkload implements Workload {
     const { used, present } = sides;
     const serverFor = (i: number): NodeId => among(used, step.busy + (step.rotates ? i : 0));
     // Servers may rewrite each tombstone many times, which keeps their disks busy.
-    await stage.withPatience(LENIENT, async () => {
+    await stage.withPatience(LENIENT_WAIT, async () => {
       await stage.each(removed, ([key, look], i) => cluster.remove(serverFor(i), key, look));
       await cluster.writeText(serverFor(0), this.#name('equal'), undefined, this.#equal.look);
       // Removing a key that never existed must leave nothing behind either.

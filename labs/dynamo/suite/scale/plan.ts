@@ -1,7 +1,7 @@
 import { MESSAGE_LIFETIME_MS } from '@lockstep/api';
 import type { DynamoOptions } from '@lockstep/api';
 import { drawEach, drawLogarithmic, drawScales } from '@lockstep/test-harness/services';
-import type { Dimensions, Drawn, Scaled } from '@lockstep/test-harness/services';
+import type { Dimensions, Drawn, DimensionValues } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 
 /** The sizes, counts and durations of a step. The handout lists the largest values. */
@@ -48,13 +48,13 @@ export const DIMENSIONS = {
 type Name = keyof typeof DIMENSIONS;
 
 /** The values of one step. */
-export type Scale = Scaled<typeof DIMENSIONS>;
+export type Scale = DimensionValues<typeof DIMENSIONS>;
 
 /**
  * The dimensions that can take extreme values in one kind of step. We keep the kinds separate, because combining
  * them would be too slow to simulate or unfair to correct code.
  */
-export interface Stretch {
+export interface ExtremeDimensions {
   /**
    * These dimensions are expensive to simulate, so only one of them gets an extreme value. A name that is listed
    * twice is picked twice as often.
@@ -162,7 +162,7 @@ export interface Plan extends Drawn<typeof WORLD> {
 
 /** What a test draws. */
 export interface Scope {
-  readonly steps: readonly Stretch[];
+  readonly steps: readonly ExtremeDimensions[];
   /**
    * The possible numbers of servers. If several are listed, the seed may also pick a cluster of more than six
    * servers. That is as likely as each listed size.
@@ -186,7 +186,7 @@ export interface Scope {
 }
 
 /** The size of the largest cluster. */
-export const MOST_SERVERS = 12;
+export const MAX_SERVERS = 12;
 /** Larger clusters take longer to simulate, so they get lower limits. */
 const LIMITS: readonly { readonly servers: number; readonly most: Partial<Scale> }[] = [
   { servers: 4, most: { members: 130 } },
@@ -208,11 +208,11 @@ const LIMITS: readonly { readonly servers: number; readonly most: Partial<Scale>
 
 /** Draws the cluster, its options and its steps. */
 export function drawPlan(draw: Draw, scope: Scope): Plan {
-  const drawn = draw.pick([...scope.servers, draw.pick([7, 8, 9, 10, 11, 11, 11, MOST_SERVERS])]);
+  const drawn = draw.pick([...scope.servers, draw.pick([7, 8, 9, 10, 11, 11, 11, MAX_SERVERS])]);
   const servers =
-    scope.servers.length === 1 ? (scope.servers[0] ?? drawn) : (draw.aimed?.(1, MOST_SERVERS) ?? drawn);
+    scope.servers.length === 1 ? (scope.servers[0] ?? drawn) : (draw.aimed?.(1, MAX_SERVERS) ?? drawn);
   const options = drawOptions(draw, servers, scope);
-  const hasNewcomer = scope.mayAddServer === true && servers < MOST_SERVERS && draw.chance(0.5);
+  const hasNewcomer = scope.mayAddServer === true && servers < MAX_SERVERS && draw.chance(0.5);
   const world = drawEach(draw, WORLD);
   const isCheap = scope.isMostlyDown === true && (options.quorum ?? 1) <= 5;
   const limitedAs = isCheap ? Math.min(servers, 6) : servers;
@@ -278,7 +278,7 @@ function drawSpareServers(draw: Draw, servers: number): DynamoOptions {
   return { members, copies, quorum: Math.min(draw.pick([1, 1, 2]), copies, members.length) };
 }
 
-function drawScale(draw: Draw, { oneOf, anyOf, isNearMost, usual = {} }: Stretch): Scale {
+function drawScale(draw: Draw, { oneOf, anyOf, isNearMost, usual = {} }: ExtremeDimensions): Scale {
   const scale = { ...usualScale(), ...usual };
   const chosen = draw.pick(oneOf);
   for (const name of new Set([...oneOf, ...anyOf])) {
@@ -296,7 +296,7 @@ function usualScale(): Scale {
 }
 
 /** Keeps a step within the handout's limits, even if a search has set several dimensions. */
-function fit(scale: Scale, servers: number, { keepsKeys }: Stretch): Scale {
+function fit(scale: Scale, servers: number, { keepsKeys }: ExtremeDimensions): Scale {
   const fitted = { ...scale, diskMs: scale.linkMs > 0 ? 0 : scale.diskMs };
   for (const { most } of LIMITS.filter((limit) => servers >= limit.servers))
     for (const name of Object.keys(most) as Name[]) fitted[name] = Math.min(fitted[name], most[name] ?? 0);

@@ -2,15 +2,15 @@ import type { NodeId } from '@lockstep/api';
 import { compose, disk, duplication, labrpc, promptDisk, slowLinks } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { cut, noteScales } from '@lockstep/test-harness/services';
-import { PROMPT } from '../../src/cluster.ts';
-import type { Cluster, Patience } from '../../src/cluster.ts';
+import { CONTRACT_WAIT } from '../../src/cluster.ts';
+import type { Cluster, WaitLimits } from '../../src/cluster.ts';
 import { ANSWER_MS, FORGET_MS, SETTLE_MS, SLOW_OPERATIONS } from '../shared/limits.ts';
 import { DIMENSIONS } from './plan.ts';
 import type { Fault, Plan, Step } from './plan.ts';
 import type { Workload } from './workload.ts';
 
 /** The servers during a fault. */
-export interface Sides {
+export interface FaultSides {
   /** The servers that the fault doesn't affect. They can reach each other and form a quorum. */
   readonly present: readonly NodeId[];
   /** The servers that clients use. Each can reach a quorum. */
@@ -22,11 +22,11 @@ export interface Sides {
 }
 
 /** The contract's time limit. Use it for requests that will probably have to wait for a timeout. */
-const STEADY: Patience = { withinMs: ANSWER_MS, everyMs: 25 };
+const STEADY: WaitLimits = { withinMs: ANSWER_MS, everyMs: 25 };
 /** A longer time limit, for cases in which most correct designs can't answer within half a second. */
-export const LENIENT: Patience = { withinMs: SETTLE_MS, everyMs: 25 };
+export const LENIENT_WAIT: WaitLimits = { withinMs: SETTLE_MS, everyMs: 25 };
 /** The maximum number of background requests during one long wait. */
-const MOST_TRAFFIC = 75;
+const MAX_TRAFFIC = 75;
 /** The time between the writes of a step's traffic. */
 const WRITE_GAP_MS = 2000;
 
@@ -106,7 +106,7 @@ export class Stage {
   }
 
   /** Replaces the current fault with another, or with none. */
-  async cause(fault: Fault | undefined): Promise<Sides> {
+  async cause(fault: Fault | undefined): Promise<FaultSides> {
     const { cluster, quorum } = this;
     const { servers, network } = cluster;
     await this.repair();
@@ -170,10 +170,10 @@ export class Stage {
     const isIdle = traffic === 'none' || servers.length === 0;
     if (isIdle && isClean === undefined) return world.sleep(ms);
     const server = among(servers, busy);
-    const gapMs = Math.max(trafficGapMs, Math.ceil(ms / MOST_TRAFFIC));
+    const gapMs = Math.max(trafficGapMs, Math.ceil(ms / MAX_TRAFFIC));
     const end = world.now + ms;
     // The disks may be busy with missed writes or with cleanup.
-    await this.withPatience(LENIENT, async () => {
+    await this.withPatience(LENIENT_WAIT, async () => {
       for (let turn = 0; turn * gapMs < ms && world.now < end && isClean?.() !== true; turn++) {
         const next = Math.min(world.now + gapMs, end);
         if (!isIdle) await this.#workload.read(server, turn);
@@ -214,7 +214,7 @@ export class Stage {
   }
 
   /** Applies a different time limit to the requests that `work` starts. */
-  async withPatience(patience: Patience, work: () => Promise<void>): Promise<void> {
+  async withPatience(patience: WaitLimits, work: () => Promise<void>): Promise<void> {
     const before = this.cluster.patience;
     this.cluster.patience = patience;
     await work();
@@ -263,7 +263,7 @@ export class Stage {
   #expect(hasFault: boolean): void {
     const { linkMs, diskMs } = this.step.scale;
     const needsStandIns = hasFault && !this.isLocal;
-    if (diskMs > 0 || (needsStandIns && linkMs > 0)) this.cluster.patience = LENIENT;
-    else this.cluster.patience = needsStandIns || linkMs > 0 ? STEADY : PROMPT;
+    if (diskMs > 0 || (needsStandIns && linkMs > 0)) this.cluster.patience = LENIENT_WAIT;
+    else this.cluster.patience = needsStandIns || linkMs > 0 ? STEADY : CONTRACT_WAIT;
   }
 }

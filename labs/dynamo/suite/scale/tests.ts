@@ -4,8 +4,8 @@ import type { Cluster } from '../../src/cluster.ts';
 import { QUIET_MS } from '../shared/limits.ts';
 import { DataWorkload } from './data-workload.ts';
 import { KeyWorkload } from './key-workload.ts';
-import { drawPlan, MOST_SERVERS } from './plan.ts';
-import type { Plan, Scope, Stretch } from './plan.ts';
+import { drawPlan, MAX_SERVERS } from './plan.ts';
+import type { Plan, Scope, ExtremeDimensions } from './plan.ts';
 import {
   play,
   playHandoffs,
@@ -21,23 +21,26 @@ import { below } from '../shared/steps.ts';
  * Later steps use larger stores, so that the long idle periods happen while the store is still cheap to simulate.
  */
 
-const SLOW: Stretch = { oneOf: ['linkMs', 'linkMs', 'linkMs', 'diskMs'], anyOf: ['stallMs', 'duplicateMs'] };
-const LONG: Stretch = {
+const SLOW: ExtremeDimensions = {
+  oneOf: ['linkMs', 'linkMs', 'linkMs', 'diskMs'],
+  anyOf: ['stallMs', 'duplicateMs'],
+};
+const LONG: ExtremeDimensions = {
   oneOf: ['outageMs', 'outageMs', 'outageMs', 'idleMs'],
   anyOf: ['waiting'],
   usual: { outageMs: 25_000 },
 };
-const BUSY: Stretch = {
+const BUSY: ExtremeDimensions = {
   oneOf: ['writes', 'versions', 'restarts', 'reads', 'none'],
   anyOf: ['nameBytes', 'duplicateMs'],
   usual: { reads: 120, writes: 12, restarts: 2 },
 };
-const LARGE: Stretch = {
+const LARGE: ExtremeDimensions = {
   oneOf: ['keys', 'keys', 'keys', 'valueBytes'],
   anyOf: ['burst'],
   usual: { valueBytes: 500, keys: 24, reads: 120 },
 };
-const BUSY_DATA: Stretch = {
+const BUSY_DATA: ExtremeDimensions = {
   oneOf: ['writes', 'writes', 'restarts', 'restarts', 'none'],
   anyOf: ['nameBytes', 'amountBits'],
   usual: { reads: 120, writes: 12, restarts: 2 },
@@ -54,7 +57,7 @@ function scaleTest(test: ScaleTest): Test<Cluster> {
     title,
     about,
     points,
-    servers: MOST_SERVERS,
+    servers: MAX_SERVERS,
     timeLimitMs: TIME_LIMIT_MS,
     plan: (draw) => drawPlan(draw, test),
     world: ({ servers, options }) => ({ servers, settings: { ...options, tracesCausality: true } }),
@@ -177,14 +180,14 @@ const RESIZING: ScaleTest = {
       oneOf: ['outageMs', 'none', 'none'],
       anyOf: [],
       usual: { outageMs: 70_000 },
-      changes: { change: ['join'], moving: [2, 3, 3, 4, MOST_SERVERS] },
+      changes: { change: ['join'], moving: [2, 3, 3, 4, MAX_SERVERS] },
     },
     {
       oneOf: ['none'],
       anyOf: [],
-      changes: { change: ['leave', 'leave', 'replace'], moving: [1, 2, MOST_SERVERS, MOST_SERVERS] },
+      changes: { change: ['leave', 'leave', 'replace'], moving: [1, 2, MAX_SERVERS, MAX_SERVERS] },
     },
-    { oneOf: ['none'], anyOf: [], changes: { change: ['join'], moving: [1, MOST_SERVERS] } },
+    { oneOf: ['none'], anyOf: [], changes: { change: ['join'], moving: [1, MAX_SERVERS] } },
   ],
   run: playResizing,
 };
@@ -207,7 +210,7 @@ const D: ScaleTest = {
   },
 };
 
-const BACKLOG: Stretch = {
+const BACKLOG: ExtremeDimensions = {
   oneOf: ['keys'],
   anyOf: ['outageMs'],
   isNearMost: true,
@@ -240,7 +243,7 @@ const HANDOFFS: ScaleTest = {
     'seconds to hand off their keys too. If this test fails, look for a limit on the keys per handoff, ' +
     'or a pause between batches.',
   points: 1,
-  servers: [6, 8, 9, 10, MOST_SERVERS],
+  servers: [6, 8, 9, 10, MAX_SERVERS],
   options: ['spare servers'],
   changesMembers: true,
   steps: [BACKLOG],

@@ -17,25 +17,25 @@ import {
 /* The cost limits for a store with many keys. They assume the numbers of keys and servers that the tests use. */
 
 /** The data with which a test fills the store. */
-export interface Filling {
+export interface InitialData {
   readonly keys: readonly string[];
   readonly valueBytes: number;
 }
 
 /** Returns a sample of the keys, because reading all of them is slow. */
-function some({ keys }: Filling): readonly string[] {
+function some({ keys }: InitialData): readonly string[] {
   return keys.slice(0, 20);
 }
 
 /** Returns the size of one copy of all values. */
-function bytesOf({ keys, valueBytes }: Filling): number {
+function bytesOf({ keys, valueBytes }: InitialData): number {
   return keys.length * valueBytes;
 }
 
 /**
  * Changes a few keys on both sides of a partition. Reconciling them must cost only a fraction of sending all keys.
  */
-export async function boundDifference(cluster: Cluster, filling: Filling): Promise<void> {
+export async function boundDifference(cluster: Cluster, filling: InitialData): Promise<void> {
   const { world } = cluster;
   const [away, other] = [cluster.at(0), cluster.at(1)];
   cluster.network.disconnect(away);
@@ -86,7 +86,7 @@ async function boundIdle(cluster: Cluster, ms: number, atMost: number): Promise<
 }
 
 /** Each key must be on no more than three disks. Metadata may add to that. */
-export function boundDisks(cluster: Cluster, filling: Filling): void {
+export function boundDisks(cluster: Cluster, filling: InitialData): void {
   const total = disksOf(cluster).reduce((sum, bytes) => sum + bytes, 0);
   cluster.world.bound('disk bytes per byte of data', round(total / bytesOf(filling)), {
     atMost: 3 * (1 + OVERHEAD),
@@ -130,7 +130,7 @@ async function change(
 }
 
 /** Adds a server, which must take over its share of the keys and no more. */
-export async function boundJoin(cluster: Cluster, filling: Filling, how: Change = {}): Promise<void> {
+export async function boundJoin(cluster: Cluster, filling: InitialData, how: Change = {}): Promise<void> {
   const { world } = cluster;
   const before = world.counters().bytes;
   await change(cluster, cluster.servers, 1, how);
@@ -146,7 +146,7 @@ export async function boundJoin(cluster: Cluster, filling: Filling, how: Change 
 }
 
 /** Removes a server. It must hand over its keys before it's shut down permanently. */
-export async function boundLeave(cluster: Cluster, filling: Filling, how: Change = {}): Promise<void> {
+export async function boundLeave(cluster: Cluster, filling: InitialData, how: Change = {}): Promise<void> {
   const first = cluster.at(0);
   await change(cluster, cluster.servers.slice(1), 2, how);
   cluster.retire(first);
@@ -155,11 +155,11 @@ export async function boundLeave(cluster: Cluster, filling: Filling, how: Change
 }
 
 /** Once all servers know that keys were removed, no trace of the keys may remain. */
-export async function boundRemains(cluster: Cluster, filling: Filling): Promise<void> {
+export async function boundRemovedKeys(cluster: Cluster, filling: InitialData): Promise<void> {
   const { world } = cluster;
   await cluster.settle(some(filling));
   await world.sleep(FORGET_MS);
-  boundNothing(cluster);
+  boundEmptyDisks(cluster);
   await cluster.settle(some(filling));
 }
 
@@ -175,7 +175,7 @@ export async function boundRest(cluster: Cluster): Promise<void> {
 }
 
 /** Checks that up to 200 removed keys have left nothing on disk. */
-export function boundNothing({ world, servers }: Cluster): void {
+export function boundEmptyDisks({ world, servers }: Cluster): void {
   for (const server of servers)
     world.bound('bytes on disk after 200 keys were removed', world.diskBytes(server), {
       atMost: EMPTY_BYTES,

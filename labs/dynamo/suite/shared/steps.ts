@@ -28,7 +28,7 @@ export const ONE_COPY = { copies: 1, quorum: 1 } as const;
 /** Each key is stored on three servers, and a client waits for two of them. */
 export const THREE_COPIES = { copies: 3, quorum: 2 } as const;
 /** The data of the tests that check where keys are stored. */
-export const PLACED = { keys: keyNames(200), valueBytes: 400 };
+export const PLACEMENT_DATA = { keys: keyNames(200), valueBytes: 400 };
 
 /** Writes the keys at once, through all servers in turn. */
 export async function fill(cluster: Cluster, keys: readonly string[]): Promise<void> {
@@ -36,7 +36,7 @@ export async function fill(cluster: Cluster, keys: readonly string[]): Promise<v
 }
 
 /** Isolates every server. */
-export function cutApart(cluster: Cluster): void {
+export function isolateAll(cluster: Cluster): void {
   cluster.split(...cluster.servers.map((server) => [server]));
 }
 
@@ -84,6 +84,6 @@ export async function crashReceiver(cluster: Cluster, keys: readonly string[]): 
   await cluster.sleep(2500);
   cluster.crash(stalled);
   await cluster.settle([]);
-  cutApart(cluster);
+  isolateAll(cluster);
   await cluster.look(keys);
 }

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { disk } from '@lockstep/test-harness/faults';
 import { drawEach, type Drawn } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import type { DynamoSettings, Look } from '../../src/boot.ts';
+import type { DynamoSettings, ClientRead } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { FORGET_MS } from '../shared/limits.ts';
 import { below } from '../shared/steps.ts';
@@ -27,7 +27,7 @@ const ROUND = {
 export type Rounds = readonly Drawn<typeof ROUND>[];
 
 const DISK = disk({ writeMs: [4, 10], order: 'reordered' });
-const LOOK_MS = 4;
+const POLL_MS = 4;
 const STEPS = 6;
 /** Servers keep crashing this long after the clients are done, while they pass the changes on. */
 const SYNC_MS = 400;
@@ -41,7 +41,7 @@ export function drawRounds(draw: Draw, { rounds }: Work): Rounds {
 export async function playCrashes(cluster: Cluster, rounds: Rounds, { does, forgets }: Work): Promise<void> {
   const { world, servers, draw } = cluster;
   const { quorum = 1 }: DynamoSettings = world.settings;
-  const firstLooks = new Map<string, Look | undefined>();
+  const firstLooks = new Map<string, ClientRead | undefined>();
   const work = async (server: NodeId, key: string): Promise<void> => {
     for (const kind of below(STEPS).map(() => draw.pick(does))) {
       await cluster.ready([server]);
@@ -98,7 +98,7 @@ async function forget(cluster: Cluster, keys: readonly string[]): Promise<void> 
 async function crashWriters(cluster: Cluster, risk: number, until: Promise<void>): Promise<void> {
   const { world, servers, draw } = cluster;
   const isOver = until.then(() => true);
-  while (!(await Promise.race([isOver, world.sleep(LOOK_MS)]))) {
+  while (!(await Promise.race([isOver, world.sleep(POLL_MS)]))) {
     const writers = servers.filter((server) => world.isWriting?.(server) === true && draw.chance(risk));
     if (writers.length > 0) cluster.crash(...writers);
     cluster.restart(...writers);

@@ -8,10 +8,10 @@ import {
   boundDisks,
   boundJoin,
   boundLeave,
-  boundRemains,
+  boundRemovedKeys,
   boundShares,
 } from '../shared/costs.ts';
-import type { Filling } from '../shared/costs.ts';
+import type { InitialData } from '../shared/costs.ts';
 import { keyNames } from '../shared/steps.ts';
 
 /** The choices of a run. */
@@ -40,8 +40,8 @@ export type World = Drawn<typeof WORLD>;
 const REWRITE_MS = 60;
 const REWRITTEN = 10;
 
-const ALL: Filling = { keys: keyNames(200), valueBytes: 300 };
-const SOME: Filling = { keys: keyNames(200), valueBytes: 400 };
+const ALL: InitialData = { keys: keyNames(200), valueBytes: 300 };
+const SOME: InitialData = { keys: keyNames(200), valueBytes: 400 };
 const QUORUM = { copies: 3, quorum: 2 } as const;
 /** The servers of the largest cluster. */
 export const SERVERS = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
@@ -52,7 +52,7 @@ async function withoutSome(
   { absence, turns }: World,
   away: number,
   work: (server: string, key: string) => Promise<void>,
-  { keys }: Filling,
+  { keys }: InitialData,
 ): Promise<void> {
   const { servers } = cluster;
   // If every server holds every key, at least one must stay reachable. Otherwise at least two must, to form a sloppy
@@ -91,7 +91,7 @@ async function wear(cluster: Cluster): Promise<void> {
 }
 
 /** Rewrites some keys, one at a time, on servers that remain members during a change. */
-async function rewrite(cluster: Cluster, { keys }: Filling): Promise<void> {
+async function rewrite(cluster: Cluster, { keys }: InitialData): Promise<void> {
   const staying = cluster.servers.slice(1, 5);
   for (const [i, key] of keys.slice(0, REWRITTEN).entries()) {
     const server = staying[i % staying.length] ?? '';
@@ -152,5 +152,5 @@ export async function play(cluster: Cluster, world: World): Promise<void> {
   const remove = async (server: string, key: string): Promise<void> =>
     cluster.remove(server, key, await cluster.read(server, key));
   await withoutSome(cluster, world, world.awayLater, remove, filling);
-  await boundRemains(cluster, filling);
+  await boundRemovedKeys(cluster, filling);
 }

@@ -2,7 +2,7 @@ import type { DynamoUpdate, NodeId } from '@lockstep/api';
 import { disk, silentLoss, uniformDelay } from '@lockstep/test-harness/faults';
 import { drawEach, type Drawn } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import type { DynamoSettings, Look } from '../../src/boot.ts';
+import type { DynamoSettings, ClientRead } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { EMPTY_BYTES, SETTLE_MS } from '../shared/limits.ts';
 import { below, forCluster, reboot } from '../shared/steps.ts';
@@ -218,7 +218,7 @@ export class QuietRounds {
   /** The servers that have never been members. */
   readonly #spare: NodeId[];
   /** The last read of each key. */
-  readonly #looks = new Map<string, Look | undefined>();
+  readonly #looks = new Map<string, ClientRead | undefined>();
   #members: readonly NodeId[];
 
   constructor(cluster: Cluster, scope: Scope) {

@@ -4,9 +4,9 @@ import { compose, disk, duplication, labrpc } from '@lockstep/test-harness/fault
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { drawEach, drawnNetwork, LINKS } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import type { DynamoSettings, Look } from '../../src/boot.ts';
+import type { DynamoSettings, ClientRead } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
-import { boundData, boundNothing, boundRest } from '../shared/costs.ts';
+import { boundData, boundEmptyDisks, boundRest } from '../shared/costs.ts';
 import { FORGET_MS, SETTLE_MS } from '../shared/limits.ts';
 import { below } from '../shared/steps.ts';
 
@@ -173,7 +173,7 @@ export async function play(cluster: Cluster, plan: Plan, storm: Storm): Promise<
     if (end !== 'forgotten') continue;
     await removeAll(cluster, names);
     await cluster.world.sleep(SETTLE_MS + FORGET_MS);
-    if (!storm.does.includes('update')) boundNothing(cluster);
+    if (!storm.does.includes('update')) boundEmptyDisks(cluster);
   }
 }
 
@@ -196,10 +196,10 @@ async function lookAtData(cluster: Cluster, wear: DynamoUpdate | undefined): Pro
 
 /** Every read of each key so far. */
 class Looks {
-  readonly #all = new Map<string, Look[]>();
+  readonly #all = new Map<string, ClientRead[]>();
 
   /** Records a read. Returns the read from `ago` reads earlier, or this read if `ago` is 0. */
-  add(key: string, look: Look, ago: number): Look {
+  add(key: string, look: ClientRead, ago: number): ClientRead {
     const all = this.#all.get(key) ?? [];
     this.#all.set(key, [...all, look]);
     return ago === 0 ? look : (all.at(-ago) ?? all[0] ?? look);

@@ -7,7 +7,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { SETTLE_MS } from '../shared/limits.ts';
 import { ONE_COPY, THREE_COPIES } from '../shared/steps.ts';
 import { drawRounds, playCrashes, type Rounds, type Work } from './crashes.ts';
-import { drawLives, Keys, type Lives } from './lives.ts';
+import { drawLifecyclePlan, Keys, type LifecyclePlan } from './lifecycles.ts';
 import * as many from './many-keys.ts';
 import { drawMerges, OVERLAP, playMerges, type Merges } from './merges.ts';
 import * as questions from './questions.ts';
@@ -177,7 +177,7 @@ export const transitionWorlds = defineGeneralTest<Cluster, transitions.Transitio
   points: 1,
   servers: transitions.SERVERS,
   timeLimitMs: TIME_LIMIT_MS,
-  situations: { [transitions.HIT]: { atLeast: 4, of: 5 } },
+  situations: { [transitions.FAULT_DURING_MOVE]: { atLeast: 4, of: 5 } },
   avoidable: true,
   plan: transitions.drawTransitions,
   world: transitions.worldOf,
@@ -199,7 +199,7 @@ export const rewriteWorlds = defineGeneralTest<Cluster, transitions.TransitionPl
 });
 
 function lifeTest(part: string, points: number, options: readonly DynamoSettings[]): Test<Cluster> {
-  return defineGeneralTest<Cluster, Lives>({
+  return defineGeneralTest<Cluster, LifecyclePlan>({
     id: `dynamo/${part}/life-worlds`,
     title: 'Long lives of many keys',
     about:
@@ -209,7 +209,7 @@ function lifeTest(part: string, points: number, options: readonly DynamoSettings
     points,
     servers: part === 'B' ? 3 : 6,
     timeLimitMs: TIME_LIMIT_MS,
-    plan: (draw) => drawLives(draw, options, part === 'C' ? 3 : 2),
+    plan: (draw) => drawLifecyclePlan(draw, options, part === 'C' ? 3 : 2),
     world: (plan) => ({
       ...(plan.options.members === undefined && { servers: 3 }),
       settings: { ...plan.options, tracesCausality: true },

@@ -3,7 +3,7 @@ import { compose, disk, labrpc } from '@lockstep/test-harness/faults';
 import { drawEach, LinkTrap } from '@lockstep/test-harness/services';
 import type { Drawn, TrappedMessage } from '@lockstep/test-harness/services';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
-import type { Look } from '../../src/boot.ts';
+import type { ClientRead } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
 import { ANSWER_MS, SETTLE_MS } from '../shared/limits.ts';
 import { below, keyNames, ONE_COPY } from '../shared/steps.ts';
@@ -80,12 +80,12 @@ const KEYS = keyNames(12);
 /** Longer than a message without values, in a store with so few keys. */
 const VALUE_BYTES = 1500;
 const WRITE_MS = 30;
-const LOOK_MS = 5;
+const POLL_MS = 5;
 /** The most crashes in one round. */
 const CRASHES = 3;
 
 /** The situation that a run should reach. */
-export const HIT = 'a fault hit a message with a value while keys moved';
+export const FAULT_DURING_MOVE = 'a fault hit a message with a value while keys moved';
 
 /** Draws a run, which has every transition in a random order. */
 export function drawTransitions(draw: Draw): TransitionPlan {
@@ -118,7 +118,7 @@ class Store {
   members: readonly NodeId[];
   readonly #cluster: Cluster;
   readonly #spare: NodeId[];
-  readonly #looks = new Map<string, Look | undefined>();
+  readonly #looks = new Map<string, ClientRead | undefined>();
   #changes = 0;
   #turn = 0;
 
@@ -164,7 +164,7 @@ class Store {
 export async function playTransitions(cluster: Cluster, { options, rounds }: TransitionPlan): Promise<void> {
   const store = new Store(cluster);
   // Servers are always catching up after a fault here, so they have the longer time to reply.
-  cluster.patience = { withinMs: SETTLE_MS, everyMs: LOOK_MS };
+  cluster.patience = { withinMs: SETTLE_MS, everyMs: POLL_MS };
   await cluster.ready();
   for (const round of rounds) {
     const before = store.members;
@@ -202,7 +202,7 @@ async function moveKeys(cluster: Cluster, store: Store, round: Round): Promise<v
   }
   if (round.isBusy && staying.length > 0) await store.write(staying, KEYS.slice(0, 4));
   await faults;
-  if (trap.hits.length > 0 && round.counted !== 'all') world.reached(HIT);
+  if (trap.hits.length > 0 && round.counted !== 'all') world.reached(FAULT_DURING_MOVE);
   await world.uncut(async () => {
     await cluster.repair();
     if (!isConfirmed) await announce();
@@ -234,8 +234,8 @@ async function rewriteAtHit(
   store: Store,
   writers: readonly NodeId[],
 ): Promise<void> {
-  for (let waited = 0; waited < SETTLE_MS; waited += LOOK_MS) {
-    await cluster.sleep(LOOK_MS);
+  for (let waited = 0; waited < SETTLE_MS; waited += POLL_MS) {
+    await cluster.sleep(POLL_MS);
     const writer = hits.find(({ to }) => writers.includes(to))?.to;
     if (writer === undefined) continue;
     for (const peer of cluster.servers) if (peer !== writer) cluster.network.block(writer, peer);
@@ -249,7 +249,7 @@ async function crashAtHits(cluster: Cluster, { hits }: LinkTrap, round: Round): 
   const { world } = cluster;
   const end = world.now + SETTLE_MS;
   for (let crashes = 0, seen = 0; round.fault === 'none' && crashes < CRASHES && world.now < end;) {
-    await world.sleep(LOOK_MS);
+    await world.sleep(POLL_MS);
     const hit = hits[seen];
     if (hit === undefined) continue;
     await world.sleep(round.afterMs);

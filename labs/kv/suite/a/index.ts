@@ -2,7 +2,7 @@ import { definePart } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { quietWorlds } from '../quiet/tests.ts';
 import { scaleWorlds } from '../scale/tests.ts';
-import { loneWorlds, questionWorlds } from '../worlds/tests.ts';
+import { singleServerWorlds, questionWorlds } from '../worlds/tests.ts';
 import { edgeCases } from './edge-cases.ts';
 import { exactlyOnce } from './exactly-once.ts';
 import { lateLockWrites } from './late-lock-writes.ts';
@@ -26,7 +26,7 @@ export const partA = definePart<Cluster>({
     ...savedState,
     ...locks,
     lateLockWrites,
-    loneWorlds,
+    singleServerWorlds,
     scaleWorlds.A,
     quietWorlds.A,
     questionWorlds.session,

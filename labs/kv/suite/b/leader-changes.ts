@@ -6,7 +6,7 @@ import { ELECTION_MS } from '../shared/choices.ts';
 import { bringToLead } from '../shared/leaders.ts';
 import { SETTLE_MS } from '../shared/limits.ts';
 import { reliable, unreliable } from '../shared/networks.ts';
-import { appendOnce, askMinority, crowd, CROWD } from '../shared/steps.ts';
+import { appendOnce, askMinority, startConcurrentOperations, CONCURRENT_APPENDS } from '../shared/steps.ts';
 
 const failure = defineTest<Cluster>({
   id: 'kv/B/leader-failure',
@@ -66,11 +66,11 @@ const abandoned = defineTest<Cluster, number[]>({
       await cluster.run(cluster.client(1), 'an append', appendOnce(cluster));
       const leader = await cluster.waitForLeader();
       const others = cluster.servers.filter((server) => server !== leader);
-      const begun = [await crowd(cluster, cluster.client(0), 'k0', false)];
-      begun.push(await crowd(cluster, cluster.client(1), 'k2', false));
+      const begun = [await startConcurrentOperations(cluster, cluster.client(0), 'k0', false)];
+      begun.push(await startConcurrentOperations(cluster, cluster.client(1), 'k2', false));
       await cluster.sleep(pause / 10);
       cluster.cut([leader], others);
-      begun.push(await crowd(cluster, cluster.client(0), 'k2', false));
+      begun.push(await startConcurrentOperations(cluster, cluster.client(0), 'k2', false));
       if (begun.some((task) => !cluster.hasEnded(task))) {
         cluster.reached('operations were under way at the leader that was cut off');
       }
@@ -101,10 +101,10 @@ const deposed = defineTest<Cluster>({
       // One client reaches only the old leader. The others reach every server except the old leader.
       cluster.cut([leader, cluster.client(0)], [...others]);
       cluster.cut([cluster.client(1), cluster.client(2)], [leader]);
-      const stuck = await crowd(cluster, cluster.client(0), 'k2', true);
+      const stuck = await startConcurrentOperations(cluster, cluster.client(0), 'k2', true);
       await cluster.sleep(ELECTION_MS * 0.6);
       await cluster.waitForLeader(others);
-      const begun = await crowd(cluster, cluster.client(1), 'k4', false);
+      const begun = await startConcurrentOperations(cluster, cluster.client(1), 'k4', false);
       await cluster.ended([begun], SETTLE_MS, 'a majority of the servers was reachable');
       await cluster.run(cluster.client(2), 'another append', appendOnce(cluster));
       // The old leader may not know yet that it has been deposed.
@@ -139,12 +139,12 @@ const again = defineTest<Cluster>({
     const others = cluster.servers.filter((server) => server !== leader);
     cluster.cut([leader, faithful], others);
     cluster.cut([other], [leader]);
-    const stuck = await crowd(cluster, faithful, 'k2', false);
+    const stuck = await startConcurrentOperations(cluster, faithful, 'k2', false);
     await cluster.sleep(ELECTION_MS / 2);
     await cluster.waitForLeader(others);
     await cluster.run(other, 'appends', async (client) => {
       const clerk = client.makeClerk();
-      for (let i = 0; i < CROWD; i++) await clerk.append('k4', cluster.token());
+      for (let i = 0; i < CONCURRENT_APPENDS; i++) await clerk.append('k4', cluster.token());
     });
     cluster.network.heal();
     cluster.cut([faithful], others);

@@ -6,7 +6,7 @@ import { readAll } from '../../src/load.ts';
 import { ELECTION_MS } from '../shared/choices.ts';
 import { SETTLE_MS } from '../shared/limits.ts';
 import { reliable, unreliable } from '../shared/networks.ts';
-import { FaithfulReader, KEY, READ_EVERY_MS } from '../shared/reads.ts';
+import { PinnedReader, KEY, READ_EVERY_MS } from '../shared/reads.ts';
 import { askMinority } from '../shared/steps.ts';
 
 const minority = defineTest<Cluster>({
@@ -52,7 +52,7 @@ const asleep = defineTest<Cluster, number[]>({
   async run(cluster, places) {
     const { world, network } = cluster;
     const [reader, writer] = [cluster.client(0), cluster.client(1)];
-    const faithful = new FaithfulReader();
+    const faithful = new PinnedReader();
     const put: Task = async (client) => {
       await client.makeClerk().put(KEY, cluster.token());
     };

@@ -10,7 +10,7 @@ import { ELECTION_MS } from '../shared/choices.ts';
 import { bringToLead, nextRaftMessage, succession } from '../shared/leaders.ts';
 import { SETTLE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
-import { FaithfulReader, KEY } from '../shared/reads.ts';
+import { PinnedReader, KEY } from '../shared/reads.ts';
 
 const ROUNDS = 3;
 const READERS = 5;
@@ -114,7 +114,7 @@ const LATE_READ_MS = 100;
 async function loseLeadership(cluster: Cluster, leader: NodeId, put: Task): Promise<void> {
   const [writer, reader] = [cluster.client(0), cluster.client(1)];
   const others = cluster.servers.filter((server) => server !== leader);
-  const faithful = new FaithfulReader();
+  const faithful = new PinnedReader();
   await cluster.run(writer, 'a put at the leader', put);
   await cluster.run(reader, 'a read at the leader', faithful.once);
   cluster.cut([leader, reader], others);

@@ -5,7 +5,7 @@ import { ELECTION_MS } from '../shared/choices.ts';
 import { bringToLead } from '../shared/leaders.ts';
 
 /** What an event works with. */
-export interface Scene {
+export interface EventContext {
   readonly cluster: Cluster;
   readonly client: NodeId;
   /** The leader, or the only server. */
@@ -20,14 +20,14 @@ export interface Scene {
 }
 
 /** Causes faults, and leaves them to the quiet period. It may return a server that must not stay away. */
-export type LastEvent = (scene: Scene) => Promise<NodeId | void>;
+export type LastEvent = (scene: EventContext) => Promise<NodeId | void>;
 
-function loseReplies({ cluster, client }: Scene): void {
+function loseReplies({ cluster, client }: EventContext): void {
   for (const server of cluster.servers) cluster.network.block(server, client);
 }
 
 /** The followers still store the leader's entries, but it can't commit them. */
-function loseAcknowledgements({ cluster, leader, followers }: Scene): void {
+function loseAcknowledgements({ cluster, leader, followers }: EventContext): void {
   for (const follower of followers) cluster.network.block(follower, leader);
 }
 
@@ -47,7 +47,7 @@ const MESSAGES = {
 } satisfies Record<string, LastEvent>;
 
 /** The events for a server without Raft. */
-export const ALONE = {
+export const SINGLE_SERVER_EVENTS = {
   ...MESSAGES,
   async 'a planned restart'(scene) {
     loseReplies(scene);
@@ -57,7 +57,7 @@ export const ALONE = {
 } satisfies Record<string, LastEvent>;
 
 /** The events for servers on Raft. */
-export const REPLICATED = {
+export const REPLICATED_EVENTS = {
   ...MESSAGES,
   async 'the leader crashes before the commit'(scene) {
     loseAcknowledgements(scene);

@@ -3,15 +3,15 @@
  * nothing else happens. A run pairs every event with every sort of work, so that one seed is enough.
  */
 import type { Draw } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import type { KvSettings } from '../../src/settings.ts';
 import { SETTLE_MS } from '../shared/limits.ts';
-import { ALONE, REPLICATED } from './last-events.ts';
+import { SINGLE_SERVER_EVENTS, REPLICATED_EVENTS } from './last-events.ts';
 import type { LastEvent } from './last-events.ts';
 import { BURSTS, LOCKS, SINGLE, Work } from './work.ts';
 import type { Locking, Operations } from './work.ts';
 
-const EVENTS = { ...ALONE, ...REPLICATED };
+const EVENTS = { ...SINGLE_SERVER_EVENTS, ...REPLICATED_EVENTS };
 
 /** The usual lengths of a fault, and of the wait for a lock. A burst's retries are costly, so it gets the shortest. */
 const LENGTHS_MS = { burst: [0, 30, 300], single: [0, 30, 300, 1200, 3000] };
@@ -29,7 +29,7 @@ export interface Round {
 
 /** Draws the order and the lengths of the rounds. The kinds of bursts take turns. */
 export function drawRounds(draw: Draw, isAlone: boolean): Round[] {
-  const events = Object.keys(isAlone ? ALONE : REPLICATED) as Round['event'][];
+  const events = Object.keys(isAlone ? SINGLE_SERVER_EVENTS : REPLICATED_EVENTS) as Round['event'][];
   const bursts = draw.sample(BURSTS, BURSTS.length);
   const works = [...SINGLE, ...(isAlone ? LOCKS : [])];
   const rounds = events.flatMap((event, i): Round[] => [
@@ -60,7 +60,7 @@ async function playRound(cluster: Cluster, work: Work, { event, work: kind, ms }
   const { isAlone }: KvSettings = cluster.world.settings;
   const client = cluster.client(0);
   const leader = isAlone === true ? cluster.at(0) : await cluster.waitForLeader();
-  const tasks: Begun[] = [];
+  const tasks: StartedTask[] = [];
   let start: () => Promise<unknown>;
   if (isLocking(kind)) {
     const { waiting, release } = await work.contend(kind);

@@ -2,8 +2,8 @@
 import type { KvClerk } from '@lockstep/api';
 import { Lcg } from '@lockstep/test-harness/services';
 import type { Client, Task } from '../../src/client.ts';
-import type { Begun, Cluster } from '../../src/cluster.ts';
-import { DoubtfulClerk } from '../../src/doubtful-clerk.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
+import { UnknownOutcomeClerk } from '../../src/unknown-outcome-clerk.ts';
 import type { Locker } from '../../src/locker.ts';
 import { LOG_BASE_BYTES, LOG_FACTOR, SEQUENCE_MS } from '../shared/limits.ts';
 
@@ -63,13 +63,13 @@ export class Work {
   }
 
   /** The second client takes a new lock, and the first one starts to wait for it. */
-  async contend(kind: Locking): Promise<{ waiting: Begun; release: () => Promise<void> }> {
+  async contend(kind: Locking): Promise<{ waiting: StartedTask; release: () => Promise<void> }> {
     const cluster = this.#cluster;
     const name = `l${++this.#locks}`;
     const random = new Lcg(cluster.draw.integer(0, 2_147_483_647));
     const handleOn = (machine: Client): Locker => {
       const clerk = machine.makeClerk();
-      const doubtful = new DoubtfulClerk(clerk, random, (ms) => machine.sleep(ms), machine.doubted);
+      const doubtful = new UnknownOutcomeClerk(clerk, random, (ms) => machine.sleep(ms), machine.doubted);
       return machine.makeLock(kind === 'a lock' ? clerk : doubtful, name);
     };
     let held: Locker | undefined;

@@ -1,8 +1,8 @@
 import type { KvClerk } from '@lockstep/api';
 import { RAFT_SCOPE } from '@lockstep/test-harness/services';
-import { forgiving } from '../../src/load.ts';
+import { ignoreUnknownOutcome } from '../../src/load.ts';
 import { STORE_SCOPE } from '../../src/scopes.ts';
-import { boundLowest, type Measured } from '../shared/bound-lowest.ts';
+import { boundLowest, type BoundArguments } from '../shared/bound-lowest.ts';
 import { HEARTBEAT_CALLS } from '../shared/choices.ts';
 import {
   GET_CALLS,
@@ -70,7 +70,7 @@ export function boundOperation(
     const cost = await costOf(stage, operate);
     const heartbeats = peers * (2 / OPERATIONS + (HEARTBEATS * cost.ms) / 1000);
     const calls = rounded(1 + PUT_CALLS * Math.max(2, peers) + heartbeats);
-    const common: Measured[] = [
+    const common: BoundArguments[] = [
       ['ms per operation', cost.ms, { atMost: PUT_MS }],
       ['calls per operation', cost.calls, { atMost: calls, of: 'calls' }],
       ['non-Raft bytes per operation', cost.bytes, { atMost: servers * OPERATION_BYTES }],
@@ -121,7 +121,7 @@ export async function fillSnapshot(stage: Stage): Promise<void> {
   if (maxLogBytes === undefined) return;
   const filler = '.'.repeat(Math.ceil(1.25 * maxLogBytes));
   await stage.run(stage.one, 'enough for a snapshot', (machine) =>
-    forgiving(() => stage.clerk(machine).putIf('warm', filler, NO_VERSION)),
+    ignoreUnknownOutcome(() => stage.clerk(machine).putIf('warm', filler, NO_VERSION)),
   );
 }
 

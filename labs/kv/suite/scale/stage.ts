@@ -5,8 +5,8 @@ import type { NetworkModel } from '@lockstep/test-harness/faults';
 import type { Drawn } from '@lockstep/test-harness/services';
 import { Server } from '../../src/boot.ts';
 import type { Client, Task } from '../../src/client.ts';
-import type { Begun, Cluster } from '../../src/cluster.ts';
-import { forgiving } from '../../src/load.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
+import { ignoreUnknownOutcome } from '../../src/load.ts';
 import type { KvSettings } from '../../src/settings.ts';
 import { broken, say } from '../../src/words.ts';
 import { SEQUENCE_MS, SETTLE_MS } from '../shared/limits.ts';
@@ -98,7 +98,7 @@ export class Stage {
    */
   write(machine: Client, operation: () => Promise<unknown>): Promise<void> {
     const { maxClerks = Infinity } = this.settings;
-    return maxClerks < FEW_CLERKS ? forgiving(operation) : this.remembered(machine, operation);
+    return maxClerks < FEW_CLERKS ? ignoreUnknownOutcome(operation) : this.remembered(machine, operation);
   }
 
   /** Runs a write whose clerk the servers must still remember. */
@@ -116,7 +116,7 @@ export class Stage {
     for (const client of [this.two, this.one]) {
       await this.run(client, 'a first put', async (machine) => {
         const put = (): Promise<number> => this.clerk(machine).put('warm', '');
-        if (this.settings.maxClerks !== undefined) await forgiving(put);
+        if (this.settings.maxClerks !== undefined) await ignoreUnknownOutcome(put);
         await this.remembered(machine, put);
       });
     }
@@ -129,7 +129,7 @@ export class Stage {
 
   /** Waits for tasks to end, as long as `progress` changes at least every `withinMs`. A failure ends with `advice`. */
   async finish(
-    tasks: readonly Begun[],
+    tasks: readonly StartedTask[],
     what: string,
     withinMs: number = SEQUENCE_MS,
     progress: () => number = () => this.cluster.answers,
@@ -158,7 +158,7 @@ export class Stage {
   }
 
   /** Waits for the few operations that were pending when the faults ended. */
-  recover(tasks: readonly Begun[], what: string): Promise<void> {
+  recover(tasks: readonly StartedTask[], what: string): Promise<void> {
     return this.finish(tasks, what, SETTLE_MS, () => 0);
   }
 
@@ -170,7 +170,12 @@ export class Stage {
   }
 
   /** Starts a task whose requests are executed, but whose replies are lost until the network heals. */
-  async beginUnanswered(client: NodeId, what: string, task: Task, ms: number = EXECUTED_MS): Promise<Begun> {
+  async beginUnanswered(
+    client: NodeId,
+    what: string,
+    task: Task,
+    ms: number = EXECUTED_MS,
+  ): Promise<StartedTask> {
     for (const server of this.cluster.servers) this.cluster.network.block(server, client);
     const begun = await this.cluster.begin(client, what, task);
     await this.cluster.sleep(ms);

@@ -3,7 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from './choices.ts';
 
 /** The arguments of `world.bound`. */
-export type Measured = Parameters<ScriptWorld['bound']>;
+export type BoundArguments = Parameters<ScriptWorld['bound']>;
 
 const ATTEMPTS = 3;
 
@@ -13,10 +13,10 @@ const ATTEMPTS = 3;
  */
 export async function boundLowest(
   cluster: Cluster,
-  measure: () => Promise<readonly Measured[]>,
+  measure: () => Promise<readonly BoundArguments[]>,
 ): Promise<void> {
   let measured = await measure();
-  const isExceeded = ([, value, { atMost = Infinity }]: Measured): boolean => value > atMost;
+  const isExceeded = ([, value, { atMost = Infinity }]: BoundArguments): boolean => value > atMost;
   for (let attempt = 1; attempt < ATTEMPTS && measured.some(isExceeded); attempt++) {
     await cluster.sleep(2 * ELECTION_MS);
     measured = await measure();

@@ -8,7 +8,7 @@ const FAST = 1.6;
 const SLOW = 0.4;
 
 /** How often the script checks who the leader is. */
-const LOOK_MS = 10;
+const POLL_MS = 10;
 
 /** Waits briefly for the next message from a server's Raft. */
 export async function nextRaftMessage(cluster: Cluster, server: NodeId): Promise<void> {
@@ -57,9 +57,9 @@ export async function bringToLead(cluster: Cluster, server: NodeId, othersRate =
  * if its last write didn't survive, or if too many of its messages are dropped.
  */
 export async function leadsAgain(cluster: Cluster, server: NodeId): Promise<boolean> {
-  for (let waitedMs = 0; waitedMs < LEADER_MS; waitedMs += LOOK_MS) {
+  for (let waitedMs = 0; waitedMs < LEADER_MS; waitedMs += POLL_MS) {
     if (cluster.leader() === server) return true;
-    await cluster.sleep(LOOK_MS);
+    await cluster.sleep(POLL_MS);
   }
   return cluster.leader() === server;
 }

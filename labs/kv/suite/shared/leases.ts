@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Task } from '../../src/client.ts';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { again, readAll } from '../../src/load.ts';
 import { LEADER_MS, SETTLE_MS } from './limits.ts';
 
@@ -25,7 +25,7 @@ const putting = (cluster: Cluster, key: string): Task =>
 interface Scene {
   readonly leader: NodeId;
   readonly others: readonly NodeId[];
-  readonly begun: readonly Begun[];
+  readonly begun: readonly StartedTask[];
   /** The number of reads that the old leader has answered. */
   answered(): number;
   /** The number of puts that the other servers have answered. */

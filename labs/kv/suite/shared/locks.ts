@@ -1,6 +1,6 @@
 import { Lcg } from '@lockstep/test-harness/services';
 import type { Task } from '../../src/client.ts';
-import { DoubtfulClerk } from '../../src/doubtful-clerk.ts';
+import { UnknownOutcomeClerk } from '../../src/unknown-outcome-clerk.ts';
 
 /** How long a lock is held. This is long enough to notice a second holder. */
 export const HOLD_MS = 10;
@@ -35,7 +35,7 @@ export function takeTurns(
     const random = new Lcg(seed);
     const sleep = (ms: number): Promise<void> => machine.sleep(ms);
     const lock = machine.makeLock(
-      isDoubtful ? new DoubtfulClerk(own, random, sleep, machine.doubted) : own,
+      isDoubtful ? new UnknownOutcomeClerk(own, random, sleep, machine.doubted) : own,
       name,
     );
     while (!machine.isStopping) {

@@ -11,7 +11,7 @@ export const READ_EVERY_MS = 20;
  * A reader whose clerk has already found the leader. It keeps sending reads to that server without waiting for
  * answers.
  */
-export class FaithfulReader {
+export class PinnedReader {
   #clerk: KvClerk | undefined;
 
   readonly once: Task = async (client) => {

@@ -1,6 +1,6 @@
 import type { Task } from '../../src/client.ts';
-import type { Begun, Cluster } from '../../src/cluster.ts';
-import { forgiving } from '../../src/load.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
+import { ignoreUnknownOutcome } from '../../src/load.ts';
 import { ELECTION_MS } from './choices.ts';
 import { SETTLE_MS } from './limits.ts';
 
@@ -11,7 +11,7 @@ export async function unheard(
   cluster: Cluster,
   round: number,
   meanwhile: () => Promise<void>,
-): Promise<Begun> {
+): Promise<StartedTask> {
   const deaf = cluster.client(0);
   await cluster.run(deaf, 'an append that is heard', async (machine) => {
     const clerk = machine.makeClerk();
@@ -23,7 +23,7 @@ export async function unheard(
     const append = async (turn: number): Promise<unknown> => {
       // A clerk may send the appends of one turn together. So after the first round, they start one by one.
       if (round > 0) await machine.sleep(turn);
-      return forgiving(() => clerk.append(`k${2 * round}`, cluster.token()));
+      return ignoreUnknownOutcome(() => clerk.append(`k${2 * round}`, cluster.token()));
     };
     await Promise.all([0, 1, 2].map(append));
   });

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Task } from '../../src/client.ts';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { mixedLoad, readAll } from '../../src/load.ts';
 import { broken } from '../../src/words.ts';
 import { ELECTION_MS } from './choices.ts';
@@ -28,19 +28,19 @@ export async function runLoad(
   await cluster.run(cluster.client(0), 'a last look', readAll(keys));
 }
 
-/** How many appends a {@link crowd} makes. */
-export const CROWD = 40;
+/** How many appends a {@link startConcurrentOperations} makes. */
+export const CONCURRENT_APPENDS = 40;
 
 /** Starts many concurrent operations on one client. */
-export async function crowd(
+export async function startConcurrentOperations(
   cluster: Cluster,
   client: NodeId,
   key: string,
   isReading: boolean,
-): Promise<Begun> {
+): Promise<StartedTask> {
   return cluster.begin(client, 'a crowd', async (machine) => {
     const clerk = machine.makeClerk();
-    const writes = Array.from({ length: CROWD }, () => clerk.append(key, cluster.token()));
+    const writes = Array.from({ length: CONCURRENT_APPENDS }, () => clerk.append(key, cluster.token()));
     const reads = isReading ? [clerk.get(key), clerk.get('k0')] : [];
     await Promise.all([...writes, ...reads]);
   });
@@ -68,7 +68,7 @@ export async function askMinority(cluster: Cluster): Promise<void> {
   cluster.cut(few, many);
   cluster.cut([inside], many);
   cluster.cut([outside], few);
-  const stuck = await crowd(cluster, inside, 'k2', true);
+  const stuck = await startConcurrentOperations(cluster, inside, 'k2', true);
   const before = stuck.driver.returned;
   // The majority has to elect a leader first, and needs every vote although messages are lost.
   await cluster.run(outside, 'an append in the majority', appendOnce(cluster), LEADER_MS + SETTLE_MS);

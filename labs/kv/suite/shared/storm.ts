@@ -1,6 +1,6 @@
 import { crashAtWork } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { drawLoad, mixedLoad, readAll } from '../../src/load.ts';
 import type { LoadOptions } from '../../src/load.ts';
 import { ELECTION_MS, LOG_BYTES } from './choices.ts';
@@ -83,8 +83,8 @@ export async function beginLoad(
   cluster: Cluster,
   seeds: readonly number[],
   options: LoadOptions,
-): Promise<Begun[]> {
-  const begun: Begun[] = [];
+): Promise<StartedTask[]> {
+  const begun: StartedTask[] = [];
   for (const [i, client] of cluster.clients.entries()) {
     begun.push(await cluster.begin(client, 'a load', mixedLoad(cluster, seeds[i] ?? i, options)));
   }

@@ -4,7 +4,7 @@ import { Lcg } from '@lockstep/test-harness/services';
 import type { Drawn } from '@lockstep/test-harness/services';
 import type { Client, Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
-import { forgiving } from '../../src/load.ts';
+import { ignoreUnknownOutcome } from '../../src/load.ts';
 import { CLIENT_BYTES, KEY_BYTES, RESULT_BYTES } from '../shared/limits.ts';
 
 /** The choices for the clients of a randomized test. */
@@ -112,7 +112,9 @@ export class DrawnClients {
   /** Appends to a fresh key with two new clerks, to improve the odds that one of them tries the leader first. */
   readonly news: Task = async (machine) => {
     const key = `news ${++this.#news}`;
-    await Promise.all([1, 2].map(() => forgiving(() => this.make(machine).append(key, this.#token()))));
+    await Promise.all(
+      [1, 2].map(() => ignoreUnknownOutcome(() => this.make(machine).append(key, this.#token()))),
+    );
   };
 
   /** Appends to an append-only key. */
@@ -143,7 +145,7 @@ export class DrawnClients {
       const place = random.below(keys);
       const key = this.#key(place);
       if (isReader) await clerk.get(key);
-      else await forgiving(() => this.#operate(clerk, key, place % 2 === 0, random));
+      else await ignoreUnknownOutcome(() => this.#operate(clerk, key, place % 2 === 0, random));
       if (!isReader && visits > 0 && done % visits === 0) clerk = this.make(machine);
       await machine.sleep(random.below(restMs * 10) / 10);
     }

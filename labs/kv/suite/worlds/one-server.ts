@@ -3,7 +3,7 @@ import { compose, duplication, reordering } from '@lockstep/test-harness/faults'
 import { drawEach, drawnNetwork, LINKS } from '@lockstep/test-harness/services';
 import type { Drawn } from '@lockstep/test-harness/services';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { drawLoad } from '../../src/load.ts';
 import { CLIENT_BYTES, KEY_BYTES, PUT_GROWTH_BYTES, RESULT_BYTES, SETTLE_MS } from '../shared/limits.ts';
 import { HOLD_MS, LONG_HOLD_MS, takeTurns } from '../shared/locks.ts';
@@ -56,7 +56,7 @@ async function begin(
   clients: DrawnClients,
   { world, seeds }: Plan,
   place: number,
-): Promise<Begun[]> {
+): Promise<StartedTask[]> {
   const client = cluster.client(place);
   const seed = seeds[place] ?? place;
   const begun = [await cluster.begin(client, 'a load', clients.load(seed, place))];
@@ -153,7 +153,7 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
   const { network } = cluster;
   const server = cluster.at(0);
   const clients = new DrawnClients(cluster, plan.world);
-  const begun: Begun[] = [];
+  const begun: StartedTask[] = [];
   for (const place of cluster.clients.keys()) begun.push(...(await begin(cluster, clients, plan, place)));
   for (const { workMs, event, deafMs } of plan.rounds) {
     await cluster.sleep(workMs);

@@ -1,5 +1,5 @@
 import { compose, uniformDelay } from '@lockstep/test-harness/faults';
-import { meetInPairs, PAIRS_MET, singleOperations } from '@lockstep/test-harness/services';
+import { overlapPairs, PAIRS_OVERLAPPED, singleOperations } from '@lockstep/test-harness/services';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Task } from '../../src/client.ts';
 import type { Cluster } from '../../src/cluster.ts';
@@ -21,19 +21,19 @@ export const pairWorlds = defineGeneralTest<Cluster, number>({
   points: 1,
   servers: 3,
   network: reliable,
-  situations: { [PAIRS_MET]: 'always' },
+  situations: { [PAIRS_OVERLAPPED]: 'always' },
   plan: (draw) => draw.pick(DELAYS_MS),
   world: (delayMs) => ({ network: () => compose(reliable(), uniformDelay(5, delayMs)) }),
   async run(cluster) {
     await cluster.waitForLeader();
     const contenders = singleOperations(() => cluster.token());
-    const hasMet = await meetInPairs({
+    const hasMet = await overlapPairs({
       contenders,
       keys: () => contenders.map((_, i) => ({ key: `k${i}`, other: `k${i}` })),
       uniform: () => cluster.draw.uniform(),
       run: (what, task: Task) => cluster.run(cluster.client(0), what, task, SEQUENCE_MS),
     });
-    if (hasMet) cluster.reached(PAIRS_MET);
+    if (hasMet) cluster.reached(PAIRS_OVERLAPPED);
     await cluster.quiet();
     await cluster.run(cluster.client(0), 'a last look', readAll(contenders.length));
   },

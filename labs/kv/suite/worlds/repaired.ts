@@ -6,7 +6,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../shared/choices.ts';
 import { checkCosts, MEASURED_BYTES } from './costs.ts';
 import type { DrawnClients } from './drawn-clients.ts';
-import { forgiving } from '../../src/load.ts';
+import { ignoreUnknownOutcome } from '../../src/load.ts';
 import type { KvSettings } from '../../src/settings.ts';
 import { SEQUENCE_MS } from '../shared/limits.ts';
 import { boundLog } from '../shared/storm.ts';
@@ -62,7 +62,7 @@ class Recent {
   /** Once a clerk learns that the servers have forgotten it, it counts as a new clerk. */
   readonly comeBack: Task = async (machine) => {
     const clerk = this.#gone ?? this.#clients.make(machine);
-    await forgiving(() => this.#clients.append(clerk));
+    await ignoreUnknownOutcome(() => this.#clients.append(clerk));
     await this.#append(machine, clerk);
   };
 

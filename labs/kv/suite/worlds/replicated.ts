@@ -9,7 +9,7 @@ import {
 import type { Drawn, MajorityRound } from '@lockstep/test-harness/services';
 import { OVERLAP } from '@lockstep/test-harness/suite';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { drawLoad } from '../../src/load.ts';
 import type { KvSettings } from '../../src/settings.ts';
 import { LOG_BYTES } from '../shared/choices.ts';
@@ -88,8 +88,8 @@ export async function beginLoads(
   clients: DrawnClients,
   seeds: readonly number[],
   only?: number,
-): Promise<Begun[]> {
-  const begun: Begun[] = [];
+): Promise<StartedTask[]> {
+  const begun: StartedTask[] = [];
   for (const [i, client] of cluster.clients.entries())
     if (only === undefined || i === only)
       begun.push(await cluster.begin(client, 'a load', clients.load(seeds[i] ?? i, i)));
@@ -99,7 +99,7 @@ export async function beginLoads(
 /** Stops the clients. Their last operations must end in a quiet period. */
 export async function endLoads(
   cluster: Cluster,
-  begun: readonly Begun[],
+  begun: readonly StartedTask[],
   without: readonly NodeId[] = [],
 ): Promise<void> {
   await cluster.stop();

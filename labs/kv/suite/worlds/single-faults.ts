@@ -1,8 +1,13 @@
 import type { KvClerk } from '@lockstep/api';
-import { AIMED, aimFaults, SINGLE_FAULTS, singleOperations } from '@lockstep/test-harness/services';
-import type { Contender, Performance } from '@lockstep/test-harness/services';
+import {
+  SINGLE_FAULT_SITUATION,
+  aimFaults,
+  SINGLE_FAULTS,
+  singleOperations,
+} from '@lockstep/test-harness/services';
+import type { Contender, EpisodeRun } from '@lockstep/test-harness/services';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../shared/choices.ts';
 import { SETTLE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
@@ -28,18 +33,18 @@ class Operations {
   #clerk: KvClerk | undefined;
   #reader: KvClerk | undefined;
   #version = 0;
-  #tasks: Begun[] = [];
+  #tasks: StartedTask[] = [];
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
   }
 
   /** @param isFirst gives the operation a new clerk, which may have to open a session. */
-  async prepare(operation: Contender<KvClerk>, isFirst: boolean): Promise<Performance> {
+  async prepare(operation: Contender<KvClerk>, isFirst: boolean): Promise<EpisodeRun> {
     const cluster = this.#cluster;
     await this.#look();
     const leader = cluster.leader();
-    const tasks: Begun[] = (this.#tasks = []);
+    const tasks: StartedTask[] = (this.#tasks = []);
     return {
       roleOf: (node) => (node === leader ? 'leader' : cluster.servers.includes(node) ? 'follower' : 'client'),
       begin: async () => {
@@ -83,7 +88,7 @@ export const singleFaultWorlds = defineGeneralTest<Cluster, number>({
   points: 0.5,
   servers: 3,
   network: reliable,
-  situations: { [AIMED]: 'always' },
+  situations: { [SINGLE_FAULT_SITUATION]: 'always' },
   timeLimitMs: 600_000,
   plan: (draw) => draw.pick([1, 1, 300]),
   world: (maxLogBytes) => ({ settings: { clients: 2, maxLogBytes } }),
@@ -101,7 +106,7 @@ export const singleFaultWorlds = defineGeneralTest<Cluster, number>({
         withinMs: SETTLE_MS,
         lingerMs: 0,
       });
-      if (hits > 0) cluster.reached(AIMED);
+      if (hits > 0) cluster.reached(SINGLE_FAULT_SITUATION);
     }
   },
 });

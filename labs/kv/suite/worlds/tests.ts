@@ -9,11 +9,11 @@ import * as oneServer from './one-server.ts';
 import * as questions from './questions.ts';
 import { drawPlan, play, worldOf } from './replicated.ts';
 import type { Ask, Length, Plan } from './replicated.ts';
-import { drawTransitions, LED, playTransitions } from './transitions.ts';
+import { drawTransitions, ELECTED_AFTER_SNAPSHOT, playTransitions } from './transitions.ts';
 import type { TransitionPlan } from './transitions.ts';
 
 /** Tests a single server under random faults. */
-export const loneWorlds = defineGeneralTest<Cluster, oneServer.Plan>({
+export const singleServerWorlds = defineGeneralTest<Cluster, oneServer.Plan>({
   id: 'kv/A/worlds',
   title: 'One server under random faults',
   about:
@@ -124,7 +124,7 @@ export const transitionWorlds = defineGeneralTest<Cluster, TransitionPlan>({
   points: 0.5,
   servers: 3,
   network: reliable,
-  situations: { [LED]: { atLeast: 3, of: 5 } },
+  situations: { [ELECTED_AFTER_SNAPSHOT]: { atLeast: 3, of: 5 } },
   avoidable: true,
   plan: drawTransitions,
   world: ({ maxLogBytes }) => ({ settings: { clients: 2, maxLogBytes } }),
@@ -143,6 +143,6 @@ export const searched = [
 
 /** The tests for the steps that ask a question. */
 export const questionWorlds = {
-  session: limitTest(loneWorlds, questions.session),
+  session: limitTest(singleServerWorlds, questions.session),
   retry: limitTest(storeWorlds, questions.retry),
 };

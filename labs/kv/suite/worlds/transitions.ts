@@ -1,9 +1,9 @@
 import type { KvClerk, NodeId } from '@lockstep/api';
-import { drawEach, drawStrikes, strikeEvents } from '@lockstep/test-harness/services';
-import type { Drawn, Strike } from '@lockstep/test-harness/services';
+import { drawEach, drawEventFaults, injectEventFaults } from '@lockstep/test-harness/services';
+import type { Drawn, EventFault } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { Client, Task } from '../../src/client.ts';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { readAll } from '../../src/load.ts';
 import { ELECTION_MS } from '../shared/choices.ts';
 import { succession } from '../shared/leaders.ts';
@@ -33,7 +33,7 @@ const ROUND = {
   struck: ['return', 'election'],
 } as const;
 
-type Round = Drawn<typeof ROUND> & { readonly strikes: readonly Strike[] };
+type Round = Drawn<typeof ROUND> & { readonly strikes: readonly EventFault[] };
 type Work = Round['usual'];
 
 /** A whole run. */
@@ -49,10 +49,10 @@ const KEYS = 3;
 const OPERATIONS = 12;
 /** Long enough for a request to reach a server that has just been cut off. */
 const ARRIVAL_MS = 30;
-const LOOK_MS = 20;
+const POLL_MS = 20;
 const UNREACHED_VERSION = 1_000_000;
 
-export const LED = 'a server installed a snapshot, restarted and became the leader';
+export const ELECTED_AFTER_SNAPSHOT = 'a server installed a snapshot, restarted and became the leader';
 
 /** Draws a run. Faults hit only the receiver of a message, because the sender may be a client. */
 export function drawTransitions(draw: Draw): TransitionPlan {
@@ -60,7 +60,7 @@ export function drawTransitions(draw: Draw): TransitionPlan {
     maxLogBytes: draw.pick([200, 300]),
     rounds: Array.from({ length: ROUNDS }, () => ({
       ...drawEach(draw, ROUND),
-      strikes: drawStrikes(draw, STRIKES).map((strike): Strike => ({ ...strike, whom: 'receiver' })),
+      strikes: drawEventFaults(draw, STRIKES).map((strike): EventFault => ({ ...strike, whom: 'receiver' })),
     })),
   };
 }
@@ -83,7 +83,7 @@ class Workload {
   }
 
   /** Starts one operation for each key at once, on the first client. */
-  begin(work: Work): Promise<Begun> {
+  begin(work: Work): Promise<StartedTask> {
     return this.#cluster.begin(this.#cluster.client(0), `${work} at once`, async (machine) => {
       await Promise.all(Array.from({ length: KEYS }, (_, i) => this.#operate(machine, work, i)));
     });
@@ -117,7 +117,7 @@ export async function playTransitions(cluster: Cluster, { rounds }: TransitionPl
     cluster.crash(...restarted);
     cluster.restart(...restarted);
     const leads = await elect(cluster, workload, server, round);
-    if (hasInstalled && restarted.length > 0 && leads) cluster.reached(LED);
+    if (hasInstalled && restarted.length > 0 && leads) cluster.reached(ELECTED_AFTER_SNAPSHOT);
     await cluster.run(cluster.client(1), 'a look', readAll(KEYS), SEQUENCE_MS);
   }
 }
@@ -150,7 +150,7 @@ async function leaveAndReturn(
   cluster.restart(server);
   await cluster.sleep(round.muteMs);
   for (const other of others) network.unblock(server, other);
-  if (round.struck === 'return') await strikeEvents(world, [server], round.strikes);
+  if (round.struck === 'return') await injectEventFaults(world, [server], round.strikes);
   // Until the snapshot arrives, the waiting client can reach only this server.
   await waitBriefly(cluster, () => installed() > before, ELECTION_MS / 2);
   world.bendClock(server, { rate: 1 });
@@ -169,14 +169,14 @@ async function elect(cluster: Cluster, workload: Workload, server: NodeId, round
   const waiting = await workload.begin(round.usual);
   await waitBriefly(cluster, () => cluster.leader(change.others) !== undefined, 3 * ELECTION_MS);
   change.restore();
-  if (round.struck === 'election') await strikeEvents(world, change.others, round.strikes);
+  if (round.struck === 'election') await injectEventFaults(world, change.others, round.strikes);
   network.connect(change.leader);
   await settle(cluster, waiting);
   return cluster.leader() === server;
 }
 
 /** Heals the network. The deadline starts once Raft has a leader, because a slowed timer may still be running. */
-async function settle(cluster: Cluster, ...waiting: Begun[]): Promise<void> {
+async function settle(cluster: Cluster, ...waiting: StartedTask[]): Promise<void> {
   cluster.network.heal();
   await cluster.waitForLeader();
   await cluster.recover(waiting);
@@ -185,5 +185,5 @@ async function settle(cluster: Cluster, ...waiting: Begun[]): Promise<void> {
 /** Waits for something that a correct solution doesn't have to do. */
 async function waitBriefly(cluster: Cluster, isDone: () => boolean, withinMs: number): Promise<void> {
   const latest = cluster.world.now + withinMs;
-  while (!isDone() && cluster.world.now < latest) await cluster.sleep(LOOK_MS);
+  while (!isDone() && cluster.world.now < latest) await cluster.sleep(POLL_MS);
 }

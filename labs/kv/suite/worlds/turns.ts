@@ -3,7 +3,7 @@ import { compose, disk, promptDisk, slowDirection } from '@lockstep/test-harness
 import { drawEach, drawnNetwork, LINKS } from '@lockstep/test-harness/services';
 import type { Drawn } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../shared/choices.ts';
 import type { DrawnClients } from './drawn-clients.ts';
 import type { KvSettings } from '../../src/settings.ts';
@@ -147,7 +147,7 @@ export async function takeTurn(
   drawn: DrawnClients,
   turn: Turn,
   { leader, others, friends }: Roles,
-): Promise<Begun[]> {
+): Promise<StartedTask[]> {
   const { world, clients, servers, network } = cluster;
   // The new clock rates take effect at the next heartbeat.
   await cluster.sleep(turn.calmMs);
@@ -181,7 +181,11 @@ export async function takeTurn(
  * Checks for stale reads in both directions. First the new leader's clients read what the old leader wrote, and write
  * new values. Then a client of the old leader reads those keys.
  */
-async function compare(cluster: Cluster, drawn: DrawnClients, { faithful, aloneMs }: Turn): Promise<Begun[]> {
+async function compare(
+  cluster: Cluster,
+  drawn: DrawnClients,
+  { faithful, aloneMs }: Turn,
+): Promise<StartedTask[]> {
   const reader = cluster.client(faithful);
   const writer = cluster.client(1 - faithful);
   const words = await cluster.begin(writer, 'the last words', drawn.meet);
@@ -193,7 +197,11 @@ async function compare(cluster: Cluster, drawn: DrawnClients, { faithful, aloneM
 }
 
 /** Waits until a client's write has been answered. */
-async function answeredWrite(cluster: Cluster, drawn: DrawnClients, { diskMs }: Turn): Promise<Begun[]> {
+async function answeredWrite(
+  cluster: Cluster,
+  drawn: DrawnClients,
+  { diskMs }: Turn,
+): Promise<StartedTask[]> {
   // Allow time for two disk writes, which is the most that a new clerk needs.
   const latest = cluster.world.now + HEARTBEATS_MS + 4 * diskMs;
   const words = await cluster.begin(cluster.client(1), 'last words', drawn.news);

@@ -1,7 +1,7 @@
 import { compose } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { stretch } from '../../src/numbers.ts';
+import { scaleTimeLimit } from '../../src/numbers.ts';
 import { SLACK_MS, SLOW_PIECE_CALLS, SLOW_TASK_CALLS } from '../shared/limits.ts';
 import { distances, reliable } from '../shared/networks.ts';
 
@@ -17,7 +17,7 @@ const TASKS = 2;
 const RECORD_MS = 1_000;
 
 const SLOW_CALLS = SLOW_TASK_CALLS * 2 * TASKS + SLOW_PIECE_CALLS * TASKS * TASKS;
-const JOB_MS = TASKS * RECORD_MS + SLOW_CALLS * FETCH_MS + stretch(SLACK_MS, TIMEOUT_MS);
+const JOB_MS = TASKS * RECORD_MS + SLOW_CALLS * FETCH_MS + scaleTimeLimit(SLACK_MS, TIMEOUT_MS);
 
 export const slowLinks = defineTest<Cluster>({
   id: 'mapreduce/B/slow-links',

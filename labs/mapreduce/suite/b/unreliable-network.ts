@@ -14,7 +14,7 @@ import {
   SLACK_MS,
   WORKER_TIMEOUT_MS,
 } from '../shared/limits.ts';
-import { comingAgain, duplicating, reliable, unreliable } from '../shared/networks.ts';
+import { duplicatingAfter, duplicating, reliable, unreliable } from '../shared/networks.ts';
 import { openCallsOf } from '../shared/open-calls.ts';
 
 export const lossy = defineTest<Cluster, Input[]>({
@@ -109,7 +109,7 @@ export const oldQuestions = defineTest<Cluster, Input[]>({
     "response to it, or take away the worker's current task.",
   points: 1,
   servers: 3,
-  network: () => comingAgain(AGAIN_MS),
+  network: () => duplicatingAfter(AGAIN_MS),
   situations: { 'the job was done': 'always' },
   plan: (draw) =>
     Array.from({ length: 9 }, (_, file) => ({
@@ -196,7 +196,7 @@ export const lateDuplicates = defineTest<Cluster>({
     cluster.crash('n1');
 
     const firstDuplicateMs = cluster.world.now + LATE_MS;
-    network.use(comingAgain(LATE_MS));
+    network.use(duplicatingAfter(LATE_MS));
     cluster.restart('n2');
     await untilMapCalls(2);
     cluster.crash('n2');

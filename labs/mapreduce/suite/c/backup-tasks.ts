@@ -1,6 +1,6 @@
 import { defineTest, formatMs } from '@lockstep/test-harness/suite';
 import type { Draw, Sentence } from '@lockstep/test-harness/suite';
-import type { Cluster, Expected } from '../../src/cluster.ts';
+import type { Cluster, ExpectedResult } from '../../src/cluster.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
 import { say } from '../../src/words.ts';
@@ -30,7 +30,7 @@ async function withStraggler(
   { inputs, place }: Straggler,
   backupTasks: boolean,
   stretch: number,
-): Promise<{ tookMs: number; expected: Expected }> {
+): Promise<{ tookMs: number; expected: ExpectedResult }> {
   const expected = cluster.post({
     app: 'combined-word-count',
     inputs,

@@ -17,7 +17,7 @@ const KEYS = ['a', 'e', 'g'];
 /** The slowdown of a stuck call. */
 const STUCK = 10_000;
 /** How often the script looks for the moment of a fault. */
-const LOOK_MS = 40;
+const POLL_MS = 40;
 /** An outage that reaches the end of the job lasts this much longer, so that the first `exit` is lost. */
 const LINGER_MS = 600;
 /** Enough for the messages and writes of one job to end before the next. */
@@ -121,13 +121,13 @@ export class RoundPlayer {
     const cluster = this.#cluster;
     const { watch } = cluster;
     if (phase === 'reduce') {
-      await cluster.poll(() => watch.mapped.size === this.#round.mapTasks, this.#withinMs, LOOK_MS);
+      await cluster.poll(() => watch.mapped.size === this.#round.mapTasks, this.#withinMs, POLL_MS);
       await cluster.setPace(node, this.#round.slowdown ?? STUCK);
     }
     const callers = phase === 'map' ? watch.mapping : watch.reducing;
     // Another worker may have taken all tasks, and begun the next phase.
     const isTooLate = (): boolean => phase === 'map' && watch.reduced.size > 0;
-    await cluster.poll(() => callers.has(node) || isTooLate(), this.#withinMs, LOOK_MS);
+    await cluster.poll(() => callers.has(node) || isTooLate(), this.#withinMs, POLL_MS);
     await cluster.setPace(node, 1);
     if (openCallsOf(watch, node).length > 0) this.#straggler = this.#chosen = node;
     return callers.has(node);
@@ -151,7 +151,7 @@ export class RoundPlayer {
         );
       const isThere = (): boolean =>
         caller() !== undefined && (who !== 'source' || this.#live.some((node) => sources.has(node)));
-      await cluster.poll(isThere, this.#withinMs, LOOK_MS);
+      await cluster.poll(isThere, this.#withinMs, POLL_MS);
       if (!isThere()) return false;
       this.#chosen = who === 'others' ? (this.#straggler ?? caller()) : caller();
     }

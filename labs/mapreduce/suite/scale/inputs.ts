@@ -1,5 +1,5 @@
 import type { JobOptions } from '../../src/cluster.ts';
-import { COUNTED, FLAKY, LISTED, POISON, VENOM } from '../../src/scaled-apps.ts';
+import { COUNTED, FLAKY, LISTED, MAP_POISON, REDUCE_POISON } from '../../src/scaled-apps.ts';
 import type { SizedJob } from './plan.ts';
 
 /** Returns the key that comes last in the application's order. Its call of reduce takes two worker timeouts. */
@@ -7,7 +7,7 @@ export function lastKeyOf({ style }: SizedJob): string {
   return style.app === 'scaled' ? 'zz' : 'AA';
 }
 
-const MOST_BAD_KEYS = 34;
+const MAX_BAD_KEYS = 34;
 
 /** The position of a late bad record. Every attempt has to map the earlier records again. */
 const LATE_RECORD = 1_100;
@@ -16,8 +16,8 @@ const LATE_RECORD = 1_100;
 const SPILL_BYTES = 256;
 
 /** Approximate limits on the number of data blocks in a job, and on the number of pieces of map output. */
-const MOST_BLOCKS = 150;
-const MOST_PIECES = 3_000;
+const MAX_BLOCKS = 150;
+const MAX_PIECES = 3_000;
 
 /** The fields of a record after its number. See `scaled-apps.ts`. */
 type Line = readonly [key: string, copies: number, text?: string];
@@ -53,7 +53,7 @@ function filesOf(drawn: SizedJob): (readonly Line[])[] {
       ...times(Math.min(reduceTasks, 30), (i): Line => [`k${i}`, 1]),
     ],
     ...times(files + 1, (i): Line[] => [[`k${i % 7}`, 1, i < 12 ? flaky : '']]),
-    times(records, (i): Line => [`k${i}`, 1, i === late ? POISON : '']),
+    times(records, (i): Line => [`k${i}`, 1, i === late ? MAP_POISON : '']),
     values === 0 ? [] : [['k0', values]],
     recordBytes === 0
       ? []
@@ -66,9 +66,9 @@ function filesOf(drawn: SizedJob): (readonly Line[])[] {
     times(counters, (i): Line => [`counter-${i}`, 0, COUNTED]),
     times(Math.ceil(splits / 60), (i): Line => [`k${i}`, 0, filler(52)]),
     times(spills, (i) => bulkyLine(style.bulk, i)),
-    badRecords === 0 ? [] : [['k0', 1], ...times(badRecords, (): Line => ['k0', 1, POISON]), ['k1', 1]],
+    badRecords === 0 ? [] : [['k0', 1], ...times(badRecords, (): Line => ['k0', 1, MAP_POISON]), ['k1', 1]],
     // With two reduce tasks, both partition functions put all these keys in the same task.
-    times(Math.min(badRecords, MOST_BAD_KEYS), (i): Line => [`${VENOM}${i}-${i}.`, 1]),
+    times(Math.min(badRecords, MAX_BAD_KEYS), (i): Line => [`${REDUCE_POISON}${i}-${i}.`, 1]),
   ].filter((lines): lines is Line[] => lines.length > 0);
 }
 
@@ -85,7 +85,8 @@ export interface BuiltJob {
 }
 
 /** True for the records and keys on which the application always throws. */
-export const isBad = (record: string): boolean => record.endsWith(POISON) || record.startsWith(VENOM);
+export const isBad = (record: string): boolean =>
+  record.endsWith(MAP_POISON) || record.startsWith(REDUCE_POISON);
 
 /** Builds the inputs and options of a job. */
 export function buildJob(drawn: SizedJob): BuiltJob {
@@ -98,7 +99,7 @@ export function buildJob(drawn: SizedJob): BuiltJob {
   const all = files.flat();
   const sum = (of: (line: Line) => number): number => all.reduce((total, line) => total + of(line), 0);
   const pairBytes = sum(([key, copies, text = '']) => (copies + 1) * (key.length + 16) + text.length);
-  const badRecords = sum(([, , text]) => Number(text === POISON));
+  const badRecords = sum(([, , text]) => Number(text === MAP_POISON));
   const badKeys = sum(([key]) => Number(isBad(key)));
   const { splits = 0, spills = 0, reduceTasks = 2 } = sizes;
   const largest = Math.max(...inputs.map(({ text }) => text.length));
@@ -106,7 +107,7 @@ export function buildJob(drawn: SizedJob): BuiltJob {
   const pieces = isLarge ? style.pieces : splits;
   const memoryBytes = isLarge && style.fills > 0 ? Math.ceil(pairBytes / style.fills) : undefined;
   // Every attempt reads its input again.
-  const leastBlock = Math.ceil(Math.max(pairBytes, largest * badRecords, splits * 16) / MOST_BLOCKS);
+  const leastBlock = Math.ceil(Math.max(pairBytes, largest * badRecords, splits * 16) / MAX_BLOCKS);
   return {
     options: {
       app: style.app,
@@ -119,7 +120,7 @@ export function buildJob(drawn: SizedJob): BuiltJob {
         local: Math.max(blockBytes.local, leastBlock),
       },
       job: {
-        reduceTasks: Math.min(reduceTasks, Math.ceil(MOST_PIECES / (files.length + splits + spills))),
+        reduceTasks: Math.min(reduceTasks, Math.ceil(MAX_PIECES / (files.length + splits + spills))),
         workerTimeoutMs: style.workerTimeoutMs,
         backupTasks: false,
         ...(pieces > 0 ? { splitBytes: Math.max(1, Math.round(largest / pieces)) } : {}),

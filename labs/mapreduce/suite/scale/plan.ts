@@ -1,6 +1,6 @@
 import { DEFAULT_WORKER_TIMEOUT_MS } from '@lockstep/api';
 import { drawEach, drawLogarithmic, drawScaledRounds, drawScales } from '@lockstep/test-harness/services';
-import type { Drawn, Scaled } from '@lockstep/test-harness/services';
+import type { Drawn, DimensionValues } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { AppName } from '../../src/apps.ts';
 import { WORKER_TIMEOUT_MS } from '../shared/limits.ts';
@@ -10,7 +10,7 @@ import { WORKER_TIMEOUT_MS } from '../shared/limits.ts';
 const QUARTER_HOUR_MS = 900_000;
 
 /** The most workers in a step. */
-export const MOST_WORKERS = 24;
+export const MAX_WORKERS = 24;
 
 /** The number of workers in a `waiting` step. With this many, most calls come from idle workers. */
 const WAITING_WORKERS = 8;
@@ -44,7 +44,7 @@ const FAULTS = {
   diskErrors: { least: 0, usual: 0, most: 24 },
 } as const;
 
-const CROWD = { workers: { least: 1, usual: 3, most: MOST_WORKERS } } as const;
+const CROWD = { workers: { least: 1, usual: 3, most: MAX_WORKERS } } as const;
 
 const STYLE = {
   /** The faults start at once, or during the long call in one of the phases. */
@@ -69,8 +69,8 @@ export interface Step {
    */
   readonly kind: 'calm' | 'faults' | 'lost' | 'apart' | 'needed' | 'waiting';
   readonly workers: number;
-  readonly conditions: Scaled<typeof CONDITIONS>;
-  readonly faults: Scaled<typeof FAULTS>;
+  readonly conditions: DimensionValues<typeof CONDITIONS>;
+  readonly faults: DimensionValues<typeof FAULTS>;
   readonly style: Drawn<typeof STYLE>;
 }
 
@@ -105,7 +105,7 @@ export function drawSteps(draw: Draw): Step[] {
   return [
     makeStep(draw, 'calm', drawScales(draw, CROWD, 1).workers, fast([100, 100, 150, 400])),
     ...calm.map((conditions) => makeStep(draw, 'calm', 2, conditions)),
-    makeStep(draw, 'lost', drawLogarithmic(draw, 2, MOST_WORKERS), fast(usual)),
+    makeStep(draw, 'lost', drawLogarithmic(draw, 2, MAX_WORKERS), fast(usual)),
     makeStep(draw, 'apart', drawLogarithmic(draw, 2, 12), fast([...usual, 30_000])),
     makeStep(draw, 'needed', 3, fast(usual)),
     ...faulty.map((faults, i) => {
@@ -258,7 +258,7 @@ const JOB_STYLE = {
 
 /** A job with a few extreme sizes. */
 export interface SizedJob {
-  readonly sizes: Partial<Scaled<typeof DATA & typeof TASKS>>;
+  readonly sizes: Partial<DimensionValues<typeof DATA & typeof TASKS>>;
   readonly style: Drawn<typeof JOB_STYLE>;
   /** The smallest block size of each store. A job with much data gets larger blocks. */
   readonly blockBytes: { readonly shared: number; readonly local: number };
@@ -313,7 +313,7 @@ const EVEN_JOB = { taskMs: { least: 2_000, usual: 2_000, most: 400_000 } } as co
 /** The duration of a call that throws in the end. */
 const THROWING = { callMs: { least: 0, usual: 0, most: 80_000 } } as const;
 
-const CROWDED_JOB = { crowd: { least: 3, usual: 3, most: MOST_WORKERS } } as const;
+const CROWDED_JOB = { crowd: { least: 3, usual: 3, most: MAX_WORKERS } } as const;
 
 /**
  * A job whose application throws. With the `scaled` application, the job skips one bad record and one bad key. With

@@ -3,9 +3,9 @@ import type { NodeId } from '@lockstep/api';
 import { compose } from '@lockstep/test-harness/faults';
 import { drawnNetwork } from '@lockstep/test-harness/services';
 import { COORDINATOR } from '../../src/boot.ts';
-import type { Cluster, Expected } from '../../src/cluster.ts';
+import type { Cluster, ExpectedResult } from '../../src/cluster.ts';
 import { BLOCK_BYTES } from '../../src/file-stores.ts';
-import { stretch } from '../../src/numbers.ts';
+import { scaleTimeLimit } from '../../src/numbers.ts';
 import { PER_FAILURE_MS, SLACK_MS, SLOW_PIECE_CALLS, SLOW_TASK_CALLS } from '../shared/limits.ts';
 import { distances, reliable } from '../shared/networks.ts';
 import { slowestCallMs } from './plan.ts';
@@ -33,7 +33,7 @@ const RECORD_MS = 40;
 export interface Stage extends Step {
   readonly cluster: Cluster;
   readonly nodes: readonly NodeId[];
-  readonly expected: Expected;
+  readonly expected: ExpectedResult;
   /** The total time of the application's calls, and of the calls to slow stores and over slow links. */
   readonly workMs: number;
   /** The time limit for the job without failures, and the extra time for each failure. */
@@ -78,7 +78,7 @@ export function start(cluster: Cluster, step: Step): Stage {
   const calls =
     SLOW_TASK_CALLS * (inputs.length + REDUCE_TASKS) + SLOW_PIECE_CALLS * inputs.length * REDUCE_TASKS;
   const workMs = expected.mapMs + mapMs + reduceMs + calls * slowestCallMs(conditions);
-  const jobMs = workMs + stretch(SLACK_MS, workerTimeoutMs);
+  const jobMs = workMs + scaleTimeLimit(SLACK_MS, workerTimeoutMs);
   return {
     ...step,
     cluster,
@@ -86,7 +86,7 @@ export function start(cluster: Cluster, step: Step): Stage {
     expected,
     workMs,
     jobMs,
-    failureMs: stretch(PER_FAILURE_MS, workerTimeoutMs),
+    failureMs: scaleTimeLimit(PER_FAILURE_MS, workerTimeoutMs),
     hasSkippedFault: false,
   };
 }

@@ -3,7 +3,7 @@ import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { SCALE_BUDGET, SCALE_TIME_LIMIT_MS } from '../../src/numbers.ts';
 import { reliable } from '../shared/networks.ts';
-import { drawApartSteps, drawJobsPlan, drawSearchedSteps, drawSteps, MOST_WORKERS } from './plan.ts';
+import { drawApartSteps, drawJobsPlan, drawSearchedSteps, drawSteps, MAX_WORKERS } from './plan.ts';
 import type { JobsPlan, Step } from './plan.ts';
 import { NONE_SKIPPED, playJobs, playStep } from './steps/index.ts';
 
@@ -18,7 +18,7 @@ function scaleTest(id: string, plan: (draw: Draw) => Step[], points?: number): T
       '(paper §3.3).',
     points,
     settings: { countsEveryJob: true },
-    servers: MOST_WORKERS,
+    servers: MAX_WORKERS,
     network: reliable,
     budget: SCALE_BUDGET,
     timeLimitMs: SCALE_TIME_LIMIT_MS,
@@ -61,7 +61,7 @@ function scaleJobsTest(id: string, plan: (draw: Draw) => JobsPlan, points?: numb
       'stragglers, so no backup tasks should run (paper §3.6, §4).',
     points,
     settings: { showsProgress: true },
-    servers: MOST_WORKERS,
+    servers: MAX_WORKERS,
     network: reliable,
     budget: SCALE_BUDGET,
     timeLimitMs: SCALE_TIME_LIMIT_MS,

@@ -20,7 +20,7 @@ export const duplicating = (): NetworkModel =>
   compose(labrpc({ longDelays: true }), duplication(0.5, 1_000), reordering(0.2, 60));
 
 /** Loses nothing, and delivers every message again exactly `afterMs` later. */
-export const comingAgain = (afterMs: number): NetworkModel => compose(reliable(), repetition(afterMs));
+export const duplicatingAfter = (afterMs: number): NetworkModel => compose(reliable(), repetition(afterMs));
 
 /** Loses nothing, and delays messages in one direction of one link by `ms`. */
 export const slowLink = (from: string, to: string, ms: number): NetworkModel =>

@@ -91,22 +91,22 @@ function withPoison(text: string, number: number, draw: Draw): string {
 }
 
 /** The outcome of a poisoned job: bad records are skipped, a retry succeeds, or the job fails. */
-export type Trouble = 'skipped' | 'at first' | 'map' | 'reduce' | 'partition' | 'no input';
+export type PoisonOutcome = 'skipped' | 'at first' | 'map' | 'reduce' | 'partition' | 'no input';
 
 /**
  * The approximate limit on the number of map tasks. Lines are aligned with split boundaries only up to a split size
  * of `LONGEST_FORM`.
  */
-const MOST_TASKS = 40;
+const MAX_TASKS = 40;
 const LONGEST_FORM = 800;
 
 /** Builds the inputs and options of a drawn job. */
-export function makeJob(draw: Draw, drawn: DrawnJob, trouble: Trouble = 'skipped'): JobOptions {
+export function makeJob(draw: Draw, drawn: DrawnJob, trouble: PoisonOutcome = 'skipped'): JobOptions {
   const { app, form, repeats, ownWords, reduceTasks, memoryBytes, isPoisoned, usesDefaults } = drawn;
   const plain = drawInputs(draw, { ...drawn, files: Math.max(drawn.files, isPoisoned ? 1 : 0) });
   // Keep the number of tasks low, and the split size even.
   const bytes = plain.reduce((sum, { text }) => sum + text.length, 0);
-  const splitBytes = Math.max(drawn.splitBytes, 2 * Math.ceil(bytes / 2 / MOST_TASKS));
+  const splitBytes = Math.max(drawn.splitBytes, 2 * Math.ceil(bytes / 2 / MAX_TASKS));
   const more: Input[] =
     form === 'none'
       ? []

@@ -1,5 +1,5 @@
-import { drawEach, drawStrikes, strikeEvents } from '@lockstep/test-harness/services';
-import type { Drawn, Strike } from '@lockstep/test-harness/services';
+import { drawEach, drawEventFaults, injectEventFaults } from '@lockstep/test-harness/services';
+import type { Drawn, EventFault } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import { COORDINATOR } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
@@ -22,7 +22,7 @@ const UNREPORTED = {
 export interface EventsPlan {
   readonly world: Drawn<typeof EVENTS_WORLD>;
   readonly job: DrawnJob;
-  readonly strikes: readonly Strike[];
+  readonly strikes: readonly EventFault[];
   readonly unreported?: Drawn<typeof UNREPORTED>;
 }
 
@@ -37,7 +37,7 @@ export async function playEvents(
     job: { ...drawn.job, backupTasks: world.backupTasks },
   });
   if (unreported !== undefined) await loseReports(cluster, unreported, mapMs + reduceMs + SLACK_MS);
-  await strikeEvents(cluster.world, [COORDINATOR, ...cluster.workers], strikes);
+  await injectEventFaults(cluster.world, [COORDINATOR, ...cluster.workers], strikes);
   // A task with a bad record or key runs three times.
   const workMs = (mapMs + reduceMs) * (job.isPoisoned ? 3 : 1);
   const restartsMs = unreported === undefined ? 0 : (cluster.workers.length + 1) * PER_FAILURE_MS;
@@ -94,7 +94,7 @@ export function drawEventJobs(draw: Draw): EventsPlan[] {
   return Array.from({ length: JOBS }, (_, i) => ({
     world: { ...drawEach(draw, EVENTS_WORLD), workers, backupTasks: false, ...(i % 2 === 0 ? {} : PACED) },
     job: { ...drawJob(draw), ...drawEach(draw, SMALL_JOB) },
-    strikes: drawStrikes(draw, draw.pick(i % 2 === 0 ? [3, 4, 6] : [0, 1, 2])),
+    strikes: drawEventFaults(draw, draw.pick(i % 2 === 0 ? [3, 4, 6] : [0, 1, 2])),
     ...(i % 2 === 0 ? {} : { unreported: drawEach(draw, UNREPORTED) }),
   }));
 }

@@ -91,7 +91,7 @@ export function withPartC(draw: Draw, { job, ...plan }: FaultsPlan): FaultsPlan 
 const PATIENCE_MS = 2_000;
 const STEP_MS = 200;
 /** The polling interval. */
-const LOOK_MS = 4;
+const POLL_MS = 4;
 
 /** The slowdown of the application on a slow machine. */
 const SLOWNESS = 20;
@@ -108,7 +108,7 @@ async function untilSince(
     if (since === 'half written') return cluster.devices.shared.list('out-1/tmp-').length > 0;
     return since === 'now' || cluster.watch.committed.size > 0;
   };
-  while (!isThere() && !cluster.isOver && cluster.world.now < latest) await cluster.sleep(LOOK_MS);
+  while (!isThere() && !cluster.isOver && cluster.world.now < latest) await cluster.sleep(POLL_MS);
 }
 
 function struckBy(cluster: Cluster, { struck }: Failure, it: NodeId): readonly NodeId[] {
@@ -147,14 +147,14 @@ function repair(cluster: Cluster, nodes: readonly NodeId[]): void {
   }
 }
 
-export const STRUCK = 'a machine was struck while the job ran';
+export const FAULT_DURING_JOB = 'a machine was struck while the job ran';
 
 async function strike(cluster: Cluster, failure: Failure, mapTasks: number): Promise<void> {
   await untilSince(cluster, failure.since, mapTasks);
   const at = failure.at === 'worker' ? cluster.workers : [COORDINATOR];
   const it = await cluster.world.overlap(at, { count: failure.overlap, withinMs: STEP_MS });
   await cluster.sleep(failure.afterMs);
-  if (!cluster.isOver) cluster.reached(STRUCK);
+  if (!cluster.isOver) cluster.reached(FAULT_DURING_JOB);
   const nodes = struckBy(cluster, failure, it ?? cluster.worker(0));
   for (const node of nodes) cause(cluster, node, failure.fault);
   await cluster.sleep(failure.downMs);
@@ -175,7 +175,7 @@ function leave(cluster: Cluster, { leaving, leavingBy }: FaultsPlan['world']): r
   if (leavingBy === 'apart' && machines < 3) return [];
   const most = leavingBy === 'apart' ? 1 : machines - 1;
   const gone = atWorkFirst(cluster).slice(0, Math.min(leaving, most));
-  if (gone.length > 0 && !cluster.isOver) cluster.reached(STRUCK);
+  if (gone.length > 0 && !cluster.isOver) cluster.reached(FAULT_DURING_JOB);
   for (const node of gone) cause(cluster, node, leavingBy);
   return gone;
 }

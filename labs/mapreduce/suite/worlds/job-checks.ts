@@ -1,4 +1,4 @@
-import type { Cluster, Expected, JobOptions } from '../../src/cluster.ts';
+import type { Cluster, ExpectedResult, JobOptions } from '../../src/cluster.ts';
 import { recordsOf } from '../../src/sequential.ts';
 import { BLOCK_CALLS, SCALE_JOB_CALLS, STEADY_CALLS, WORKER_CALLS } from '../shared/limits.ts';
 
@@ -18,7 +18,7 @@ const KNOWN_MS = 1_000;
 const LISTENING_MS = 1_000;
 
 /** Checks the progress report and the number of calls in the middle of a long job. */
-export async function checkMidway(cluster: Cluster, job: Expected): Promise<void> {
+export async function checkMidway(cluster: Cluster, job: ExpectedResult): Promise<void> {
   const { mapTasks, inputBytes } = job;
   const { world, workers } = cluster;
   const state = (): string => {
@@ -49,12 +49,17 @@ export async function checkMidway(cluster: Cluster, job: Expected): Promise<void
 }
 
 /** The most fetches that a job may make: a few per pair of map and reduce task, and more for large inputs. */
-function fetchesOf({ mapTasks, keys, inputBytes }: Expected): number {
+function fetchesOf({ mapTasks, keys, inputBytes }: ExpectedResult): number {
   return Math.round(BLOCK_CALLS * (mapTasks * keys.length + inputBytes / 25));
 }
 
 /** Bounds the calls of a whole job, which are fetches and heartbeats. */
-export function checkCalls({ world, workers }: Cluster, job: Expected, calls: number, tookMs: number): void {
+export function checkCalls(
+  { world, workers }: Cluster,
+  job: ExpectedResult,
+  calls: number,
+  tookMs: number,
+): void {
   const atMost =
     SCALE_JOB_CALLS + fetchesOf(job) + Math.round(workers.length * (tookMs / (1_000 / STEADY_CALLS)));
   world.bound('calls', calls, { atMost, of: 'calls' });
@@ -64,7 +69,7 @@ export function checkCalls({ world, workers }: Cluster, job: Expected, calls: nu
 export function checkReport(
   { world, progress }: Cluster,
   { isBad, inputs }: JobOptions,
-  job: Expected,
+  job: ExpectedResult,
   isLossy: boolean,
 ): void {
   const { inputBytes } = job;

@@ -65,7 +65,7 @@ export async function pauseOne(
 const BREAK_MS = 150;
 
 /** Briefly partitions all workers. They must retry their fetches instead of declaring map output lost. */
-export async function partAll(cluster: Cluster, mapTasks: number): Promise<void> {
+export async function partitionAllWorkers(cluster: Cluster, mapTasks: number): Promise<void> {
   const { network, workers } = cluster;
   network.use(labrpc());
   await cluster.mapsDone(mapTasks - 1);
@@ -77,7 +77,7 @@ export async function partAll(cluster: Cluster, mapTasks: number): Promise<void>
 }
 
 /** After the map phase, partitions the worker that made the most map calls from the other workers. */
-export async function hideOne(cluster: Cluster, mapTasks: number): Promise<void> {
+export async function partitionBusiestMapper(cluster: Cluster, mapTasks: number): Promise<void> {
   const { network, workers, watch } = cluster;
   await cluster.mapsDone(mapTasks);
   const [victim] = workers.toSorted((a, b) => (watch.mappers.get(b) ?? 0) - (watch.mappers.get(a) ?? 0));

@@ -2,7 +2,7 @@ import { MAX_TASK_FAILURES } from '@lockstep/api';
 import { drawEach, drawnNetwork, LINKS } from '@lockstep/test-harness/services';
 import type { Drawn } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import type { Cluster, Expected, JobOptions } from '../../src/cluster.ts';
+import type { Cluster, ExpectedResult, JobOptions } from '../../src/cluster.ts';
 import { drawInputs } from '../../src/text.ts';
 import {
   checkCombiner,
@@ -21,9 +21,9 @@ import {
 } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { drawJob, makeJob, paceOf, recordsOfMaps } from './drawn-jobs.ts';
-import type { DrawnJob, Trouble } from './drawn-jobs.ts';
+import type { DrawnJob, PoisonOutcome } from './drawn-jobs.ts';
 import { checkCalls, checkMemory, checkMidway, checkReport } from './job-checks.ts';
-import { hideOne, loseOne, partAll, pauseOne, STRIKE } from './job-faults.ts';
+import { partitionBusiestMapper, loseOne, partitionAllWorkers, pauseOne, STRIKE } from './job-faults.ts';
 
 const WORLD = {
   ...LINKS,
@@ -68,11 +68,11 @@ export function drawJobsPlan(draw: Draw, jobs: number): JobsPlan {
 const STUCK = 10_000;
 
 /** A task needs no backup if it is shorter than this, or takes about as long as the others. */
-const LEAST_BACKUP_MS = 900;
+const MIN_BACKUP_MS = 900;
 const EVEN = 1.5;
 
 /** The maximum number of machines for an application that fails once on each. A fourth failure would fail the job. */
-const MOST_AT_FIRST = 3;
+const MAX_AT_FIRST = 3;
 
 /** A record is skipped after this many failures. */
 const SKIPPED_AFTER = 2;
@@ -80,7 +80,7 @@ const SKIPPED_AFTER = 2;
 /** A posted job and its circumstances. */
 interface Posted {
   readonly made: JobOptions;
-  readonly expected: Expected;
+  readonly expected: ExpectedResult;
   readonly isPlain: boolean;
   readonly isStuck: boolean;
   readonly backupTasks: boolean;
@@ -89,7 +89,7 @@ interface Posted {
   readonly keyMs: number;
 }
 
-function post(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob, trouble: Trouble): Posted {
+function post(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob, trouble: PoisonOutcome): Posted {
   const { job, strike, isOneStuck } = drawn;
   const several = cluster.workers.length > 1;
   const backupTasks = drawn.backupTasks && (strike !== 'lost' || !several);
@@ -128,7 +128,7 @@ function stuckFor(tasks: number, longestMs: number): number {
 async function playJob(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob): Promise<void> {
   const { job, strike, since } = drawn;
   const { length: machines } = cluster.workers;
-  const trouble = drawn.trouble === 'at first' && machines > MOST_AT_FIRST ? 'map' : drawn.trouble;
+  const trouble = drawn.trouble === 'at first' && machines > MAX_AT_FIRST ? 'map' : drawn.trouble;
   const { calls } = cluster.world.counters();
   const posted = post(cluster, world, drawn, trouble);
   const { made, expected, isPlain, isStuck, withinMs } = posted;
@@ -155,7 +155,7 @@ async function playJob(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob
     return;
   }
   if (strike === 'out of reach' && machines > 2 && !job.isPoisoned && !isStuck) {
-    await hideOne(cluster, expected.mapTasks);
+    await partitionBusiestMapper(cluster, expected.mapTasks);
     // Allow time to rerun the worker's map tasks after the other workers give up fetching from it.
     await cluster.succeed(withinMs + expected.mapMs + expected.reduceMs + 3 * PER_FAILURE_MS);
     cluster.network.heal();
@@ -163,7 +163,7 @@ async function playJob(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob
   }
   const { now } = cluster.world;
   if (isPlain && strike === 'paused') await pauseOne(cluster, since, expected.mapTasks, made.usesDefaults);
-  else if (isPlain && strike === 'apart') await partAll(cluster, expected.mapTasks);
+  else if (isPlain && strike === 'apart') await partitionAllWorkers(cluster, expected.mapTasks);
   else if (isPlain && !isStuck) await checkMidway(cluster, expected);
   await cluster.succeed(withinMs);
   const tookMs = cluster.world.now - now;
@@ -173,7 +173,7 @@ async function playJob(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob
   // Skip these checks after a pause or a partition, because the silent worker may rightly be treated as a straggler
   // (paper §3.6).
   if (posted.backupTasks && (strike === 'paused' || strike === 'apart')) return;
-  if (isStuck && isPlain && longest(posted).map <= LEAST_BACKUP_MS) {
+  if (isStuck && isPlain && longest(posted).map <= MIN_BACKUP_MS) {
     checkMapBackups(cluster, cluster.worker(0));
     checkAttempts(cluster, world, 'map', expected.mapTasks);
   }
@@ -230,7 +230,7 @@ function checkWork(cluster: Cluster, links: JobsPlan['world'], posted: Posted): 
   const areEven = (sizes: readonly number[]): boolean =>
     sizes.length > 1 && Math.max(...sizes) <= EVEN * Math.min(...sizes);
   const isShort = (ms: number, sizes: readonly number[]): boolean =>
-    !backupTasks || (isPlain && (ms <= LEAST_BACKUP_MS || areEven(sizes)));
+    !backupTasks || (isPlain && (ms <= MIN_BACKUP_MS || areEven(sizes)));
   const check = (phase: 'map' | 'reduce', calls: number, ms: number, sizes: readonly number[]): void => {
     if (isPlain) checkAttempts(cluster, links, phase, sizes.length);
     if (!isShort(ms, sizes)) return;

@@ -1,4 +1,4 @@
-import type { Limits, Only } from '@lockstep/test-harness/suite';
+import type { Limits, PlanLimits } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { SLACK_MS } from '../shared/limits.ts';
 import type { DrawnJob } from './drawn-jobs.ts';
@@ -22,7 +22,7 @@ const SMALL_JOB = {
   reduceTasks: [2, 4],
   splitBytes: [8_192],
   usesDefaults: [false],
-} as const satisfies Only<DrawnJob>;
+} as const satisfies PlanLimits<DrawnJob>;
 
 /** The network is reliable, the coordinator never fails, and no worker leaves. */
 const CALM = {
@@ -40,7 +40,7 @@ const CALM = {
   leavingBy: ['crash'],
   reboots: [false],
   powerFails: ['in the end'],
-} as const satisfies Only<FaultsPlan['world']>;
+} as const satisfies PlanLimits<FaultsPlan['world']>;
 
 const RESTARTS = {
   at: ['worker'],
@@ -50,9 +50,11 @@ const RESTARTS = {
   downMs: [30, 400],
   fault: ['crash'],
   returns: [true],
-} as const satisfies Only<FaultsPlan['blows']>;
+} as const satisfies PlanLimits<FaultsPlan['blows']>;
 
-const LOSSES = { ...RESTARTS, fault: ['crash', 'lost disk'] } as const satisfies Only<FaultsPlan['blows']>;
+const LOSSES = { ...RESTARTS, fault: ['crash', 'lost disk'] } as const satisfies PlanLimits<
+  FaultsPlan['blows']
+>;
 
 function limited(
   name: string,

@@ -1,5 +1,5 @@
-import { AIMED, aimFaults, SINGLE_FAULTS } from '@lockstep/test-harness/services';
-import type { Performance } from '@lockstep/test-harness/services';
+import { SINGLE_FAULT_SITUATION, aimFaults, SINGLE_FAULTS } from '@lockstep/test-harness/services';
+import type { EpisodeRun } from '@lockstep/test-harness/services';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import { COORDINATOR } from '../../src/boot.ts';
 import type { Cluster } from '../../src/cluster.ts';
@@ -18,7 +18,7 @@ const QUIET_MS = 2 * WORKER_TIMEOUT_MS;
 const POLL_MS = 50;
 
 /** Ends the previous job, and prepares one with a bad record and a bad key on two workers. */
-async function prepareJob(cluster: Cluster): Promise<Performance> {
+async function prepareJob(cluster: Cluster): Promise<EpisodeRun> {
   cluster.stop();
   await cluster.sleep(QUIET_MS);
   const workers = cluster.workers.slice(0, 2);
@@ -80,7 +80,7 @@ export const singleFaultWorlds = defineGeneralTest<Cluster, undefined>({
   points: 1,
   servers: 4,
   network: reliable,
-  situations: { [AIMED]: 'always' },
+  situations: { [SINGLE_FAULT_SITUATION]: 'always' },
   timeLimitMs: 900_000,
   async run(cluster) {
     const hits = await aimFaults(cluster.world, {
@@ -92,7 +92,7 @@ export const singleFaultWorlds = defineGeneralTest<Cluster, undefined>({
       withinMs: SLACK_MS,
       lingerMs: 0,
     });
-    if (hits > 0) cluster.reached(AIMED);
+    if (hits > 0) cluster.reached(SINGLE_FAULT_SITUATION);
     await checkBackups(cluster);
   },
 });

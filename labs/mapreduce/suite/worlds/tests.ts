@@ -1,4 +1,4 @@
-import { drawEach, drawnNetwork, drawStrikes } from '@lockstep/test-harness/services';
+import { drawEach, drawnNetwork, drawEventFaults } from '@lockstep/test-harness/services';
 import { defineGeneralTest, limitTest } from '@lockstep/test-harness/suite';
 import type { Draw, Test } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
@@ -13,7 +13,7 @@ import {
   UNREPORTED_TASK,
 } from './events.ts';
 import type { EventsPlan } from './events.ts';
-import { drawFaultsPlan, playFaults, STRUCK, withOnlyPartB, withPartC } from './faults.ts';
+import { drawFaultsPlan, playFaults, FAULT_DURING_JOB, withOnlyPartB, withPartC } from './faults.ts';
 import type { FaultsPlan } from './faults.ts';
 import { FAULTED } from './job-faults.ts';
 import { drawJobsPlan, playJobs } from './jobs.ts';
@@ -35,7 +35,7 @@ function worldsTest(id: string, plan: (draw: Draw) => FaultsPlan, points?: numbe
     servers: 7,
     network: reliable,
     timeLimitMs: TIME_LIMIT_MS,
-    situations: { [STRUCK]: { atLeast: 1, of: 5 } },
+    situations: { [FAULT_DURING_JOB]: { atLeast: 1, of: 5 } },
     avoidable: true,
     plan,
     world: ({ world }: FaultsPlan) => ({ servers: world.workers, network: () => drawnNetwork(world) }),
@@ -93,7 +93,7 @@ const events = defineGeneralTest<Cluster, EventsPlan>({
   plan: (draw) => ({
     world: drawEach(draw, EVENTS_WORLD),
     job: drawJob(draw),
-    strikes: drawStrikes(draw, draw.pick(STRIKES)),
+    strikes: drawEventFaults(draw, draw.pick(STRIKES)),
   }),
   world: ({ world }: EventsPlan) => ({ servers: world.workers }),
   run: playEvents,

@@ -1,7 +1,7 @@
 import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
-import { strikeEvents } from '@lockstep/test-harness/services';
-import type { Drawn, Strike } from '@lockstep/test-harness/services';
+import { injectEventFaults } from '@lockstep/test-harness/services';
+import type { Drawn, EventFault } from '@lockstep/test-harness/services';
 import type { Cluster } from '../../src/cluster.ts';
 import { failOver, recover } from '../shared/redundancy.ts';
 import { Clients } from './clients.ts';
@@ -24,7 +24,7 @@ export const STRIKES = [1, 2, 3, 4, 6] as const;
 
 export interface EventsPlan {
   readonly world: Drawn<typeof EVENTS_WORLD>;
-  readonly strikes: readonly Strike[];
+  readonly strikes: readonly EventFault[];
 }
 
 /** Returns the links between the servers. */
@@ -40,7 +40,7 @@ export async function playEvents(cluster: Cluster, { world: drawn, strikes }: Ev
   // The faults may hit the last server that has the machine's state, so the service may be lost.
   clients.mayBeLost(true);
   clients.begin();
-  await strikeEvents(world, world.servers, strikes);
+  await injectEventFaults(world, world.servers, strikes);
   await cluster.quietInStages({ links: linksOf(drawn) });
   useDisk();
   if (!(await clients.end())) return;

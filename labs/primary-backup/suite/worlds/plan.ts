@@ -63,10 +63,10 @@ const ROUND = {
   downMs: [0, 50, 400, 900],
 } as const;
 
-export type Surroundings = Drawn<typeof SURROUNDINGS>;
+export type Environment = Drawn<typeof SURROUNDINGS>;
 
 export interface Round extends Drawn<typeof ROUND> {
-  readonly around: Surroundings;
+  readonly around: Environment;
   readonly short: readonly Outage[];
   readonly long: Outage;
 }
@@ -74,7 +74,7 @@ export interface Round extends Drawn<typeof ROUND> {
 export interface Plan {
   readonly world: Drawn<typeof WORLD>;
   /** The disk and network conditions after the last round. */
-  readonly around: Surroundings;
+  readonly around: Environment;
   readonly rounds: readonly Round[];
   /**
    * The outages of the live server that precede its crashes. Each crash comes just after another server has received

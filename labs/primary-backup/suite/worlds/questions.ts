@@ -1,6 +1,6 @@
-import type { Limits, Only } from '@lockstep/test-harness/suite';
+import type { Limits, PlanLimits } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import type { Plan, Round, Surroundings } from './plan.ts';
+import type { Plan, Round, Environment } from './plan.ts';
 import { playFirstPair } from './rounds.ts';
 
 /* What the handout has taught by each of its questions, as limits on `D/worlds`. */
@@ -10,27 +10,27 @@ const about =
   'by this step. Every request must be answered, and to the clients and the disk, the service must look like a ' +
   'single machine (§2.2). If neither server fails, the backup must catch up.';
 
-const PAIR = { servers: [2], least: [4] } as const satisfies Only<Plan['world']>;
+const PAIR = { servers: [2], least: [4] } as const satisfies PlanLimits<Plan['world']>;
 
 /** Step 7 limits the lag. */
-const ANY_LAG = { ...PAIR, maxLag: [4_000_000_000] } as const satisfies Only<Plan['world']>;
+const ANY_LAG = { ...PAIR, maxLag: [4_000_000_000] } as const satisfies PlanLimits<Plan['world']>;
 
 /** The other guests use the disk, a timer and the clock, which survive a failover only after steps 9b and 11b. */
-const GAUGE = { ...PAIR, guest: ['gauge'] } as const satisfies Only<Plan['world']>;
+const GAUGE = { ...PAIR, guest: ['gauge'] } as const satisfies PlanLimits<Plan['world']>;
 
 const LOSSY = {
   diskMs: [2],
   diskFails: [0],
   bytesPerMs: [0],
   answerMs: [0, 1, 10],
-} as const satisfies Only<Surroundings>;
+} as const satisfies PlanLimits<Environment>;
 
 /** Outages of the channel that end long before any failure timeout. */
 const BRIEF = {
   loses: [{ sends: 'lost' }, { hears: 'lost' }, { sends: 'late' }],
   lateMs: [20],
   lastsMs: [20, 60],
-} as const satisfies Only<Round['long']>;
+} as const satisfies PlanLimits<Round['long']>;
 
 const NO_FAILURE = {
   around: LOSSY,
@@ -41,7 +41,7 @@ const NO_FAILURE = {
   muteMs: [0],
   fault: ['none'],
   downMs: [0, 50],
-} as const satisfies Only<Round>;
+} as const satisfies PlanLimits<Round>;
 
 function limited(name: string, title: string, only: Limits<Cluster, Plan>['only']): Limits<Cluster, Plan> {
   return {

@@ -20,7 +20,7 @@ import { checkCaughtUp, checkCosts, succeed } from './checks.ts';
 import { Clients } from './clients.ts';
 import { strike, victimOf } from './outages.ts';
 import type { Outage } from './outages.ts';
-import type { Plan, Round, Surroundings } from './plan.ts';
+import type { Plan, Round, Environment } from './plan.ts';
 
 /** How long some machines run slowly before the first outage, in ms. */
 const SLOW_MS = 100;
@@ -33,7 +33,7 @@ const REPLAY_MS = 200;
 const REMINDER = 9;
 
 /** Links that lose nothing, and are fast enough to copy a machine in a second. */
-function calmLinks({ wireMs, againMs, bytesPerMs }: Surroundings): NetworkModel {
+function calmLinks({ wireMs, againMs, bytesPerMs }: Environment): NetworkModel {
   return compose(
     labrpc(),
     uniformDelay(wireMs, wireMs),
@@ -43,7 +43,7 @@ function calmLinks({ wireMs, againMs, bytesPerMs }: Surroundings): NetworkModel 
 }
 
 /** @param servers the servers, with the live one first. */
-function linksOf(around: Surroundings, [live = '', other = '']: readonly NodeId[]): NetworkModel {
+function linksOf(around: Environment, [live = '', other = '']: readonly NodeId[]): NetworkModel {
   const { loses, lateMs, answerMs } = around;
   return compose(
     calmLinks(around),
@@ -53,7 +53,7 @@ function linksOf(around: Surroundings, [live = '', other = '']: readonly NodeId[
   );
 }
 
-function useDisk({ storage }: Cluster, { diskMs, diskFails }: Surroundings): void {
+function useDisk({ storage }: Cluster, { diskMs, diskFails }: Environment): void {
   storage.times = [diskMs / 2, diskMs];
   storage.failsEvery = diskFails === 0 ? undefined : diskFails;
 }
@@ -152,7 +152,7 @@ async function untilCopied(cluster: Cluster): Promise<void> {
 }
 
 /** Stops the clients and waits for a new backup. Returns false if the service is lost. */
-async function calmDown(pair: Pair, clients: Clients, around: Surroundings): Promise<boolean> {
+async function calmDown(pair: Pair, clients: Clients, around: Environment): Promise<boolean> {
   pair.useLinks(calmLinks(around));
   const isServed = await clients.end();
   await pair.recover();

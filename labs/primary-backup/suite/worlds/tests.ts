@@ -1,5 +1,5 @@
 import { labrpc } from '@lockstep/test-harness/faults';
-import { drawEach, drawStrikes } from '@lockstep/test-harness/services';
+import { drawEach, drawEventFaults } from '@lockstep/test-harness/services';
 import {
   defineGeneralTest,
   defineWorldsTest,
@@ -64,7 +64,10 @@ const events = defineGeneralTest<Cluster, EventsPlan>({
   network: () => labrpc(),
   devices,
   settings: { guest: 'kv' },
-  plan: (draw) => ({ world: drawEach(draw, EVENTS_WORLD), strikes: drawStrikes(draw, draw.pick(STRIKES)) }),
+  plan: (draw) => ({
+    world: drawEach(draw, EVENTS_WORLD),
+    strikes: drawEventFaults(draw, draw.pick(STRIKES)),
+  }),
   world({ world }) {
     const { servers, guest, maxLag, clockOffMs } = world;
     const clocksOffMs = { n1: clockOffMs, n2: -clockOffMs, n3: clockOffMs };

@@ -1,7 +1,13 @@
 /* Follows each server through the record of a run, and passes its steps to Figure 2's rules. */
-import type { Observed, Received, Replied, Returned, Sent } from '@lockstep/test-harness/explain';
+import type {
+  ObservationFact,
+  ReceivedFact,
+  RepliedFact,
+  ReturnedFact,
+  SentFact,
+} from '@lockstep/test-harness/explain';
 import type { LogRun } from '../../src/leads.ts';
-import type { RaftSeen } from '../../src/seen.ts';
+import type { RaftObservation } from '../../src/seen.ts';
 import { checkDeniedVote, checkElected, checkGrantedVote, checkVoteRequest } from './elections.ts';
 import { checkAccepted, checkRejected, checkStaleRequest, widenBounds } from './followers.ts';
 import { checkCommit, checkLeaderRequest, countReply, noteAppend } from './leaders.ts';
@@ -16,7 +22,7 @@ const SLOW_WRITE_MS = 50;
 /** One pass over a run. The rules report their breaches to `model`. */
 export class Check {
   readonly model: Model;
-  readonly #requests = new Map<Sent, Request>();
+  readonly #requests = new Map<SentFact, Request>();
   readonly #isDurable: boolean;
 
   constructor({ servers, settings }: LogRun) {
@@ -50,7 +56,7 @@ export class Check {
   }
 
   /** A server sends a request. Returns false if we don't recognize it. */
-  #sent(server: Server, at: Sent): boolean {
+  #sent(server: Server, at: SentFact): boolean {
     const { model } = this;
     if (this.#requests.size === 0) {
       // Every log is still empty, so the first request shows how the solution numbers its entries.
@@ -78,7 +84,7 @@ export class Check {
   }
 
   /** A request arrives. We can judge the receiver only when it replies, so we remember its state until then. */
-  #received(server: Server, at: Received): void {
+  #received(server: Server, at: ReceivedFact): void {
     const request = this.#requests.get(at.call);
     if (request === undefined || request.kind === 'pre-vote') return;
     const { term, atLeast, atMost } = server;
@@ -91,7 +97,7 @@ export class Check {
   }
 
   /** A server replies to a request. Returns false if we don't recognize the reply. */
-  #replied(server: Server, at: Replied): boolean {
+  #replied(server: Server, at: RepliedFact): boolean {
     const { model } = this;
     const handling = server.handling.get(at.received);
     server.handling.delete(at.received);
@@ -124,7 +130,7 @@ export class Check {
   }
 
   /** A reply reaches the server that sent the request. */
-  #returned(server: Server, at: Returned): void {
+  #returned(server: Server, at: ReturnedFact): void {
     const { model } = this;
     const request = this.#requests.get(at.call);
     // The solution never sees a reply that comes after its call has timed out.
@@ -149,7 +155,7 @@ export class Check {
   }
 
   /** A server reports something to its service. */
-  #seen(server: Server, at: Observed<RaftSeen>): void {
+  #seen(server: Server, at: ObservationFact<RaftObservation>): void {
     const { model } = this;
     const { seen } = at;
     if (seen.kind === 'status') {

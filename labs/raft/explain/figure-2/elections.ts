@@ -4,17 +4,17 @@
  */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Replied, Sent } from '@lockstep/test-harness/explain';
+import type { RepliedFact, SentFact } from '@lockstep/test-harness/explain';
 import { MAX_HEARTBEAT_MS, MAX_TIMEOUT_MS } from '../../suite/shared/limits.ts';
 import { isAhead, START, type EntryId } from './log-tree.ts';
 import type { Reply, Request } from './messages.ts';
-import type { Breach, Handling, Leadership, Model, Server, Step } from './model.ts';
+import type { RuleViolation, RequestInProgress, Leadership, Model, Server, Step } from './model.ts';
 import { checkTermAdopted } from './progress.ts';
 import { brokenPromise, countedReplies } from './promises.ts';
 import { say } from './words.ts';
 
 /** Checks that a candidate's first RequestVote of a term describes a log that the candidate can have. */
-export function checkVoteRequest(model: Model, server: Server, { term, last }: Request, at: Sent): void {
+export function checkVoteRequest(model: Model, server: Server, { term, last }: Request, at: SentFact): void {
   if (server.candidacies.has(term)) return;
   server.candidacies.set(term, { last, voters: new Set([server.id]) });
   if (last === undefined || !model.knowsLogs) return;
@@ -36,7 +36,12 @@ export function checkVoteRequest(model: Model, server: Server, { term, last }: R
 }
 
 /** If the claimed entry came in a stale request, the claim is true, and the mistake was to take that entry. */
-function staleEntriesTaken(model: Model, server: Server, last: EntryId, at: Sent): Breach | undefined {
+function staleEntriesTaken(
+  model: Model,
+  server: Server,
+  last: EntryId,
+  at: SentFact,
+): RuleViolation | undefined {
   const stale = server.staleOffers.find(({ end }) => end.index === last.index && end.term === last.term);
   if (stale === undefined) return undefined;
   return {
@@ -48,7 +53,7 @@ function staleEntriesTaken(model: Model, server: Server, last: EntryId, at: Sent
   };
 }
 
-function claimsTooMuch(model: Model, server: Server, last: EntryId, at: Sent): Breach {
+function claimsTooMuch(model: Model, server: Server, last: EntryId, at: SentFact): RuleViolation {
   const possibleLogs = server.atMost.map((log) => model.showInstead(log, last));
   return {
     title: 'wrong last entry',
@@ -60,7 +65,7 @@ function claimsTooMuch(model: Model, server: Server, last: EntryId, at: Sent): B
   };
 }
 
-function claimsTooLittle(model: Model, server: Server, last: EntryId, at: Sent): Breach {
+function claimsTooLittle(model: Model, server: Server, last: EntryId, at: SentFact): RuleViolation {
   const summarize = (entry: Sentence): Sentence =>
     say('wrong/claims too little', { node: server.id, last: model.show(last), entry });
   const explanation = brokenPromise(model, server, last, say('rule/last entry', {}), summarize);
@@ -106,7 +111,12 @@ function beginLeadership(model: Model, server: Server, term: number, last: Entry
 }
 
 /** Checks that a vote went to a candidate with an up-to-date log (§5.4.1), and was the only one of its term (§5.2). */
-export function checkGrantedVote(model: Model, server: Server, handling: Handling, at: Replied): void {
+export function checkGrantedVote(
+  model: Model,
+  server: Server,
+  handling: RequestInProgress,
+  at: RepliedFact,
+): void {
   const { term, last } = handling.request;
   const candidate = at.call.node;
   // The server decided at some point between the request's arrival and its reply. It had this much all along.
@@ -129,9 +139,9 @@ export function checkGrantedVote(model: Model, server: Server, handling: Handlin
 export function checkDeniedVote(
   model: Model,
   server: Server,
-  handling: Handling,
+  handling: RequestInProgress,
   reply: Reply,
-  at: Replied,
+  at: RepliedFact,
 ): void {
   const { term, last } = handling.request;
   // Only in a term that is new to the server can we be sure that its vote was free.
@@ -163,7 +173,7 @@ export function checkDeniedVote(
 }
 
 /** Reports whether the voter's log may have been more up to date than the candidate's. */
-function mayBeAhead(server: Server, handling: Handling, candidateLog: EntryId): boolean {
+function mayBeAhead(server: Server, handling: RequestInProgress, candidateLog: EntryId): boolean {
   if (server.exactly !== undefined) return isAhead(server.exactly, candidateLog);
   // A former leader may have appended entries that it never sent.
   if (server.leadership !== undefined && server.leadership.term >= candidateLog.term) return true;

@@ -3,10 +3,10 @@
  * has only ever been sent three entries can't accept a request with prevLogIndex 5.
  */
 import type { Sentence } from '@lockstep/sentences';
-import type { Replied } from '@lockstep/test-harness/explain';
+import type { RepliedFact } from '@lockstep/test-harness/explain';
 import type { EntryId } from './log-tree.ts';
 import type { Reply, Request } from './messages.ts';
-import type { Breach, Handling, Model, Server } from './model.ts';
+import type { RuleViolation, RequestInProgress, Model, Server } from './model.ts';
 import { brokenPromise, type Explanation } from './promises.ts';
 import { say } from './words.ts';
 
@@ -32,7 +32,12 @@ export function widenBounds(model: Model, server: Server, { kind, term, commit =
 }
 
 /** Checks that an accepted request can have passed the consistency check (§5.3), and narrows the server's bounds. */
-export function checkAccepted(model: Model, server: Server, handling: Handling, at: Replied): void {
+export function checkAccepted(
+  model: Model,
+  server: Server,
+  handling: RequestInProgress,
+  at: RepliedFact,
+): void {
   const { term, prev, last, isPiece } = handling.request;
   if (prev === undefined || last === undefined || isPiece === true) return;
   const mayMatch = model.mayHave(handling, prev) || model.mayHave(server, prev);
@@ -48,9 +53,15 @@ export function checkAccepted(model: Model, server: Server, handling: Handling, 
   noteAcknowledgement(server, last, at);
 }
 
-function skippedCheck(model: Model, server: Server, prev: EntryId, last: EntryId, at: Replied): Breach {
+function skippedCheck(
+  model: Model,
+  server: Server,
+  prev: EntryId,
+  last: EntryId,
+  at: RepliedFact,
+): RuleViolation {
   const possibleLogs = server.atMost.map((log) => model.showInstead(log, prev));
-  const breach: Breach = {
+  const breach: RuleViolation = {
     title: 'consistency check skipped',
     at,
     summary: say('wrong/accepted', { node: server.id, prev: model.show(prev), own: possibleLogs }),
@@ -63,7 +74,7 @@ function skippedCheck(model: Model, server: Server, prev: EntryId, last: EntryId
 }
 
 /** Remembers the replies that a report will show if the server later acts as if it lacked these entries. */
-function noteAcknowledgement(server: Server, last: EntryId, at: Replied): void {
+function noteAcknowledgement(server: Server, last: EntryId, at: RepliedFact): void {
   if (last.index < server.durable.index) {
     // A late request is legal, but faulty code cuts its log there.
     const shortestIndex = server.shorter?.index ?? Infinity;
@@ -78,7 +89,12 @@ function noteAcknowledgement(server: Server, last: EntryId, at: Replied): void {
 }
 
 /** Checks that a server which rejects its current leader's request can lack the entry at prevLogIndex. */
-export function checkRejected(model: Model, server: Server, handling: Handling, at: Replied): void {
+export function checkRejected(
+  model: Model,
+  server: Server,
+  handling: RequestInProgress,
+  at: RepliedFact,
+): void {
   const { kind, term, prev } = handling.request;
   if (kind !== 'append' || prev === undefined || server.offeredTerm > term) return;
   // A leader may call all servers, and ignore its own request.
@@ -116,9 +132,9 @@ function explainRejection(model: Model, server: Server, prev: EntryId): Explanat
 export function checkStaleRequest(
   model: Model,
   server: Server,
-  handling: Handling,
+  handling: RequestInProgress,
   reply: Reply,
-  at: Replied,
+  at: RepliedFact,
 ): void {
   const { kind, term, prev, last } = handling.request;
   // Faulty code may take the entries whatever it replies. That shows only when it next asks for votes.
@@ -140,7 +156,12 @@ export function checkStaleRequest(
 }
 
 /** Checks that the rejection of a deposed leader's request has a later term. Without it, that leader stays on. */
-function checkTermInRejection(model: Model, handling: Handling, reply: Reply, at: Replied): void {
+function checkTermInRejection(
+  model: Model,
+  handling: RequestInProgress,
+  reply: Reply,
+  at: RepliedFact,
+): void {
   const { request } = handling;
   if (request.kind !== 'append' || reply.term > request.term) return;
   const from = at.call.node;

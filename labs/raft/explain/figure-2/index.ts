@@ -9,10 +9,10 @@
  */
 import { leadOf, rolesOf } from '@lockstep/test-harness/explain';
 import type { Finding } from '@lockstep/test-harness/explain';
-import type { LogRun, Unprovoked } from '../../src/leads.ts';
+import type { LogRun, NeedlessElection } from '../../src/leads.ts';
 import { canCause } from '../causes.ts';
 import { Check } from './check.ts';
-import type { Breach, Model } from './model.ts';
+import type { RuleViolation, Model } from './model.ts';
 import { checkSilence } from './progress.ts';
 import { describeStep } from './steps.ts';
 
@@ -46,8 +46,8 @@ function checkTimers(run: LogRun, model: Model): void {
 }
 
 /** A test notices a needless election late. Its cause lies in the term that it ended, or is still at work. */
-function isInTime(run: LogRun, { title, at, isOver }: Breach): boolean {
-  const election = leadOf<Unprovoked>(run, 'unprovoked');
+function isInTime(run: LogRun, { title, at, isOver }: RuleViolation): boolean {
+  const election = leadOf<NeedlessElection>(run, 'unprovoked');
   if (election === undefined || title === 'election too soon') return true;
   if (at.atMs > election.atMs) return false;
   const roles = rolesOf(run).get(election.node) ?? [];
@@ -56,7 +56,7 @@ function isInTime(run: LogRun, { title, at, isOver }: Breach): boolean {
   return at.atMs >= termStartMs || isStillAtWork;
 }
 
-function describeBreach(model: Model, breach: Breach): Finding {
+function describeBreach(model: Model, breach: RuleViolation): Finding {
   const { title, at, blame, summary, rule, steps = [], remark } = breach;
   const distinctSteps = [...new Set([...steps, at])];
   const rows = distinctSteps.map((step) => step && describeStep(model, step));

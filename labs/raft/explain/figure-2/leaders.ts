@@ -3,10 +3,10 @@
  * sends leaderCommit 4 when only n2 has acknowledged index 4, it has committed too early.
  */
 import type { Sentence } from '@lockstep/sentences';
-import type { Returned, Sent } from '@lockstep/test-harness/explain';
+import type { ReturnedFact, SentFact } from '@lockstep/test-harness/explain';
 import type { EntryId } from './log-tree.ts';
 import type { Reply, Request } from './messages.ts';
-import type { Breach, Leadership, Model, Server, Step } from './model.ts';
+import type { RuleViolation, Leadership, Model, Server, Step } from './model.ts';
 import { countedReplies } from './promises.ts';
 import { say } from './words.ts';
 
@@ -27,7 +27,7 @@ export function checkLeaderRequest(
   server: Server,
   leadership: Leadership,
   request: Request,
-  at: Sent,
+  at: SentFact,
 ): void {
   const { term, prev, last, commit = 0 } = request;
   if (prev === undefined || last === undefined) return;
@@ -51,8 +51,8 @@ function entryNotInLog(
   leadership: Leadership,
   request: Request,
   entry: EntryId,
-  at: Sent,
-): Breach {
+  at: SentFact,
+): RuleViolation {
   const summary = say('wrong/not in the log', {
     node: leadership.leader,
     to: at.to,
@@ -60,7 +60,7 @@ function entryNotInLog(
     entry: model.show(entry),
     own: model.showInstead(leadership.last, entry),
   });
-  const breach: Breach = {
+  const breach: RuleViolation = {
     title: 'request differs from the log',
     blame: true,
     at,
@@ -86,7 +86,7 @@ export function countReply(
   leadership: Leadership,
   { last }: Request,
   reply: Reply,
-  at: Returned,
+  at: ReturnedFact,
 ): void {
   const progress = leadership.followers.get(at.call.to);
   const follower = model.servers.get(at.call.to);

@@ -5,18 +5,18 @@
  */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Fact, Received } from '@lockstep/test-harness/explain';
-import type { RaftSeen } from '../../src/seen.ts';
+import type { Fact, ReceivedFact } from '@lockstep/test-harness/explain';
+import type { RaftObservation } from '../../src/seen.ts';
 import { canCause, type Title } from '../causes.ts';
 import { LogTree, START, type EntryId } from './log-tree.ts';
 import type { Request } from './messages.ts';
 import { say } from './words.ts';
 
 /** Something that a server did, or that happened to it. */
-export type Step = Fact<RaftSeen>;
+export type Step = Fact<RaftObservation>;
 
 /** A step that Figure 2 doesn't allow. */
-export interface Breach {
+export interface RuleViolation {
   readonly title: Title;
   /** True if the mistake lies in a request itself. */
   readonly blame?: boolean | undefined;
@@ -33,7 +33,7 @@ export interface Breach {
 }
 
 /** A request takes effect between its arrival and its reply. This has the server's bounds at the arrival. */
-export interface Handling extends Pick<Server, 'term' | 'atLeast' | 'atMost'> {
+export interface RequestInProgress extends Pick<Server, 'term' | 'atLeast' | 'atMost'> {
   readonly request: Request;
 }
 
@@ -105,7 +105,7 @@ export class Server {
   settled = 0;
 
   /** The requests that it has received, and hasn't replied to yet. */
-  readonly handling = new Map<Received, Handling>();
+  readonly handling = new Map<ReceivedFact, RequestInProgress>();
   /** Its first vote in each term. */
   readonly votes = new Map<number, { readonly to: NodeId; readonly at: Step }>();
   /** The terms in which it has asked for votes since it booted, with the log that it claimed and the votes it got. */
@@ -120,7 +120,7 @@ export class Server {
   /** The latest positive reply to a request of an earlier term, and the term in which it arrived. */
   staleYes: (PositiveReply & { readonly term: number }) | undefined;
   /** The latest request that it has accepted from a leader. */
-  accepted: Received | undefined;
+  accepted: ReceivedFact | undefined;
   /** Its replies to stale requests with entries, and where those ended. It may have taken them all the same. */
   readonly staleOffers: { readonly at: Step; readonly end: EntryId }[] = [];
 
@@ -183,27 +183,27 @@ export class Model {
   nowMs = 0;
   /** Every rule relies on terms or on logs, so the check ends once a breach has damaged both. */
   isStopped = false;
-  readonly #breaches = new Map<string, Breach>();
+  readonly #breaches = new Map<string, RuleViolation>();
 
   constructor(ids: readonly NodeId[]) {
     this.servers = new Map(ids.map((id) => [id, new Server(id)]));
   }
 
   /** The steps from which the cluster hasn't recovered, oldest first. */
-  breachesAt(endMs: number): Breach[] {
+  breachesAt(endMs: number): RuleViolation[] {
     const lasting = [...this.#breaches.values()].filter((breach) => !hasRecoveredFrom(breach));
     const certain = lasting.filter((breach) => this.#isPastGrace(breach, endMs));
     return certain.sort((a, b) => a.at.atMs - b.at.atMs);
   }
 
-  #isPastGrace({ at, graceMs }: Breach, endMs: number): boolean {
+  #isPastGrace({ at, graceMs }: RuleViolation, endMs: number): boolean {
     if (graceMs === undefined) return true;
     const steadyMs = this.servers.get(at.node)?.steadyMs(at.atMs, endMs) ?? 0;
     return steadyMs > graceMs;
   }
 
   /** Records a breach. A mistake tends to repeat, so we keep only a server's first lasting breach of each kind. */
-  report(breach: Breach): void {
+  report(breach: RuleViolation): void {
     const key = `${breach.at.node} ${breach.title}`;
     const known = this.#breaches.get(key);
     if (known === undefined || hasRecoveredFrom(known)) this.#breaches.set(key, breach);
@@ -243,6 +243,6 @@ export class Model {
   }
 }
 
-function hasRecoveredFrom({ isOver }: Breach): boolean {
+function hasRecoveredFrom({ isOver }: RuleViolation): boolean {
   return isOver?.() === true;
 }

@@ -2,7 +2,7 @@
  * Figure 2's rules about timers and terms: a server must adopt a later term, send heartbeats, and start an election
  * after a timeout, but not before. Each rule leaves the server far more time than a legal timer needs.
  */
-import type { Replied, Returned, Sent } from '@lockstep/test-harness/explain';
+import type { RepliedFact, ReturnedFact, SentFact } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
 import { MAX_HEARTBEAT_MS, MAX_TIMEOUT_MS } from '../../suite/shared/limits.ts';
 import type { Request } from './messages.ts';
@@ -16,7 +16,7 @@ const SHORTEST_TIMEOUT_MS = 150;
 const SILENCE_MS = 2 * MAX_TIMEOUT_MS;
 
 /** Checks that a new candidate has waited for its election timeout. */
-export function checkElectionTimeout(model: Model, server: Server, { term }: Request, at: Sent): void {
+export function checkElectionTimeout(model: Model, server: Server, { term }: Request, at: SentFact): void {
   const { accepted, id: node } = server;
   if (accepted === undefined || server.candidacies.has(term)) return;
   // The request may have waited for the disk while a rival won the term, and sent its first heartbeat.
@@ -41,7 +41,7 @@ export function checkTermAdopted(
   model: Model,
   server: Server,
   term: number,
-  at: Replied | Returned,
+  at: RepliedFact | ReturnedFact,
   graceMs = MAX_HEARTBEAT_MS,
 ): void {
   if (term <= server.term) return;

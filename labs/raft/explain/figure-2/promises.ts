@@ -5,11 +5,11 @@
  */
 import type { Sentence } from '@lockstep/sentences';
 import type { EntryId } from './log-tree.ts';
-import type { Breach, Model, Server, Step } from './model.ts';
+import type { RuleViolation, Model, Server, Step } from './model.ts';
 import { say } from './words.ts';
 
 /** The part of a breach that says why the step was wrong. */
-export type Explanation = Pick<Breach, 'summary' | 'rule' | 'steps'>;
+export type Explanation = Pick<RuleViolation, 'summary' | 'rule' | 'steps'>;
 
 /**
  * Explains a step in which a server acted as if its log ended at `apparentEnd`, although it must have more.

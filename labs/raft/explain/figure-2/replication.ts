@@ -2,7 +2,7 @@
  * Figure 2's rules about what a leader must do with its replies: advance commitIndex, and move nextIndex. A leader
  * that never lowers nextIndex, for example, sends the same request and gets the same rejection until the test ends.
  */
-import { quote, type Returned, type Sent } from '@lockstep/test-harness/explain';
+import { quote, type ReturnedFact, type SentFact } from '@lockstep/test-harness/explain';
 import { MAX_HEARTBEAT_MS } from '../../suite/shared/limits.ts';
 import type { EntryId } from './log-tree.ts';
 import type { Reply, Request } from './messages.ts';
@@ -27,11 +27,11 @@ interface Exchange {
   readonly last: EntryId;
   readonly commit: number | undefined;
   readonly isAccepted: boolean;
-  readonly at: Returned;
+  readonly at: ReturnedFact;
 }
 
 /** Notes a leader's request. */
-export function noteRequest(leadership: Leadership, { kind, prev, last }: Request, at: Sent): void {
+export function noteRequest(leadership: Leadership, { kind, prev, last }: Request, at: SentFact): void {
   const progress = leadership.followers.get(at.to);
   if (progress === undefined) return;
   const shape = `${kind} ${prev?.index}`;
@@ -48,7 +48,7 @@ export function checkReplication(
   leadership: Leadership,
   { prev, last, commit, isPiece }: Request,
   reply: Reply,
-  at: Returned,
+  at: ReturnedFact,
 ): void {
   const leader = model.servers.get(at.call.node);
   // A deposed leader is right to ignore its replies.

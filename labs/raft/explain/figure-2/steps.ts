@@ -1,8 +1,8 @@
 /* Describes the steps of a run in the paper's words, with only the fields that the rules are about. */
 import type { Sentence } from '@lockstep/sentences';
-import type { Evidence, Sent } from '@lockstep/test-harness/explain';
+import type { Evidence, SentFact } from '@lockstep/test-harness/explain';
 import { formatMs } from '@lockstep/test-harness/suite';
-import type { RaftSeen } from '../../src/seen.ts';
+import type { RaftObservation } from '../../src/seen.ts';
 import { readReply, readRequest, type Request } from './messages.ts';
 import type { Model, Step } from './model.ts';
 import { say } from './words.ts';
@@ -30,14 +30,14 @@ function sentenceFor(model: Model, step: Step): Sentence | undefined {
   return undefined;
 }
 
-function describeObservation(node: string, seen: RaftSeen): Sentence | undefined {
+function describeObservation(node: string, seen: RaftObservation): Sentence | undefined {
   if (seen.kind === 'applied') return say('step/applied', { node, index: seen.index });
   const isLeading = seen.kind === 'became-leader' || (seen.kind === 'status' && seen.isLeader);
   return isLeading ? say('step/leads', { node, term: seen.term }) : undefined;
 }
 
 /** Describes one of a call's steps: its request or its reply, leaving or arriving. */
-function describeMessage(model: Model, step: Step, call: Sent): Sentence | undefined {
+function describeMessage(model: Model, step: Step, call: SentFact): Sentence | undefined {
   const request = readRequest(call.method, call.value, model.origin);
   if (request === undefined) return undefined;
   const ageMs = step.atMs - call.atMs;

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { serverFailed } from '../../src/timeouts.ts';
-import { deafen, disturbedElectionMs, steppedDown, waitForSuccessor } from '../shared/elections.ts';
+import { blockIncoming, disturbedElectionMs, steppedDown, waitForSuccessor } from '../shared/elections.ts';
 import { AGREE_MS, MAX_HEARTBEAT_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -29,7 +29,7 @@ export const replacedLeader = defineTest<Cluster>({
     // By then, every follower knows the new term.
     await cluster.sleep(MAX_HEARTBEAT_MS);
     cluster.crash(successor);
-    deafen(cluster, old);
+    blockIncoming(cluster, old);
     cluster.connect(old);
     const third = await waitForSuccessor(cluster, others, term, disturbedElectionMs(cluster));
     cluster.reached(SITUATION);

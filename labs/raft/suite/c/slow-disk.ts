@@ -3,7 +3,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { LOSSY_WRITE_MS, lossyDisk } from '../shared/disks.ts';
 import { echoing, reliable } from '../shared/networks.ts';
-import { committedAt, goOnWithout, leaderWithOneFollower } from '../shared/steps.ts';
+import { committedAt, commitWithout, leaderWithOneFollower } from '../shared/steps.ts';
 
 const SITUATION = 'a commit had to wait for a slow disk';
 
@@ -35,6 +35,6 @@ export const slowDisk = defineTest<Cluster>({
     cluster.crash(leader);
     cluster.connect(far);
     cluster.crash(await cluster.waitForLeader());
-    await goOnWithout(cluster, leader, [near, far]);
+    await commitWithout(cluster, leader, [near, far]);
   },
 });

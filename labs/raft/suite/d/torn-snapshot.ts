@@ -3,7 +3,7 @@ import { disk } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { SNAPSHOT_INTERVAL } from '../../src/service.ts';
-import { LEAST_KEPT } from '../../src/snapshot-rounds.ts';
+import { MIN_STORED_FRACTION } from '../../src/snapshot-rounds.ts';
 import { waitShortly } from '../../src/wait-shortly.ts';
 import { broken } from '../../src/words.ts';
 import { ATTEMPT_MS, MAX_HEARTBEAT_MS } from '../shared/limits.ts';
@@ -52,6 +52,7 @@ export const tornSnapshot = defineTest<Cluster>({
     await cluster.sleep(STORED_MS);
     cluster.crash(...followers);
     for (const node of followers)
-      if (cluster.shareOfSnapshotKept(node) < LEAST_KEPT) world.fail(broken('snapshot kept/torn', { node }));
+      if (cluster.shareOfSnapshotKept(node) < MIN_STORED_FRACTION)
+        world.fail(broken('snapshot kept/torn', { node }));
   },
 });

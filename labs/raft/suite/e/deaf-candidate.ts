@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { deafen, disturbedElectionMs, waitForSuccessor } from '../shared/elections.ts';
+import { blockIncoming, disturbedElectionMs, waitForSuccessor } from '../shared/elections.ts';
 import { PATIENCE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -24,7 +24,7 @@ export const deafCandidate = defineTest<Cluster>({
     await cluster.agree('missed', cluster.size - 1, { retry: true });
     // After the restart, the deaf server doesn't know of a leader, so it starts an election at its first timeout.
     cluster.crash(...cluster.servers);
-    deafen(cluster, deaf);
+    blockIncoming(cluster, deaf);
     cluster.restart(...cluster.servers);
     const callsBefore = cluster.world.counters(deaf).calls;
     for (let round = 0; round < 3; round++) {

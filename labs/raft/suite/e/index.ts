@@ -5,7 +5,7 @@ import { quietWorlds } from '../worlds/quiet.ts';
 import { roundWorlds } from '../worlds/rounds.ts';
 import { singleFaultWorlds } from '../worlds/single-faults.ts';
 import { swarm } from '../worlds/swarm.ts';
-import { drawnWorlds, repairWorlds } from '../worlds/tests.ts';
+import { randomWorlds, repairWorlds } from '../worlds/tests.ts';
 import { unevenSnapshotWorlds } from '../worlds/uneven-snapshots.ts';
 import { busyCosts } from './busy-costs.ts';
 import { copiedRequests } from './copied-requests.ts';
@@ -84,7 +84,7 @@ export const partE = definePart<Cluster>({
     unevenSnapshotWorlds,
     quietWorlds.E,
     ...singleFaultWorlds,
-    ...drawnWorlds,
+    ...randomWorlds,
     ...scaledWorlds,
   ],
 });

@@ -4,7 +4,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { SNAPSHOT_INTERVAL } from '../../src/service.ts';
 import { LOSSY_WRITE_MS, lossyDisk } from '../shared/disks.ts';
 import { reliable } from '../shared/networks.ts';
-import { committedAt, goOnWithout, leaderWithOneFollower } from '../shared/steps.ts';
+import { committedAt, commitWithout, leaderWithOneFollower } from '../shared/steps.ts';
 
 export const ownEntry = defineTest<Cluster>({
   id: 'raft/E/own-entry',
@@ -31,7 +31,7 @@ export const ownEntry = defineTest<Cluster>({
       }
       cluster.crash(leader);
       cluster.disconnect(near);
-      await goOnWithout(cluster, near, [leader, far]);
+      await commitWithout(cluster, near, [leader, far]);
     }
   },
 });

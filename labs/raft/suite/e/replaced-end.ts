@@ -5,7 +5,7 @@ import { ELECTION_MS } from '../../src/numbers.ts';
 import { lossyDisk } from '../shared/disks.ts';
 import { awaitLead, PATIENT, reboot, recover } from '../shared/faults.ts';
 import { reliable } from '../shared/networks.ts';
-import { committedAt, goOnWithout } from '../shared/steps.ts';
+import { committedAt, commitWithout } from '../shared/steps.ts';
 import { STORED_MS } from '../shared/timing.ts';
 
 const ALONE = 10;
@@ -76,5 +76,5 @@ async function leadWithShorterLog(cluster: Cluster, server: NodeId): Promise<voi
   cluster.disconnect(near);
   for (const node of [near, far]) cluster.world.bendClock(node, { rate: 1 });
   reboot(cluster, 1, far);
-  await goOnWithout(cluster, near, [server, far]);
+  await commitWithout(cluster, near, [server, far]);
 }

@@ -6,7 +6,7 @@ import { ELECTION_MS } from '../../src/numbers.ts';
 import { drawVoters, voteRounds } from '../../src/vote-rounds.ts';
 import { HASTY, reboot } from '../shared/faults.ts';
 import { reliable } from '../shared/networks.ts';
-import { committedAt, goOnWithout, leaderWithOneFollower } from '../shared/steps.ts';
+import { committedAt, commitWithout, leaderWithOneFollower } from '../shared/steps.ts';
 
 /** Reads are slow enough for requests to arrive before the server has loaded its state. */
 const unhurried = (): DiskModel => disk({ readMs: [300, 300] });
@@ -51,6 +51,6 @@ export const slowBoot = defineTest<Cluster, number[]>({
     // If this server was elected without the entry, this command overwrites the entry.
     await cluster.start(far, 'in its place');
     reboot(cluster, 1, far);
-    await goOnWithout(cluster, leader, [near, far]);
+    await commitWithout(cluster, leader, [near, far]);
   },
 });

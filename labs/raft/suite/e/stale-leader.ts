@@ -1,6 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { deafen, disturbedElectionMs, waitForSuccessor } from '../shared/elections.ts';
+import { blockIncoming, disturbedElectionMs, waitForSuccessor } from '../shared/elections.ts';
 import { reliable } from '../shared/networks.ts';
 
 export const staleLeader = defineTest<Cluster>({
@@ -24,7 +24,7 @@ export const staleLeader = defineTest<Cluster>({
       const successor = await waitForSuccessor(cluster, others, cluster.termOf(old));
       await cluster.agree(`without ${round}`, 4, { retry: true });
       const term = cluster.termOf(successor);
-      deafen(cluster, old);
+      blockIncoming(cluster, old);
       cluster.connect(old);
       const isLeading = cluster.claimants().includes(old);
       cluster.crash(successor);

@@ -1,5 +1,5 @@
 import { drawEach, drawMajorityRound, drawScaledRounds, drawScales } from '@lockstep/test-harness/services';
-import type { Drawn, MajorityRound, Scaled } from '@lockstep/test-harness/services';
+import type { Drawn, MajorityRound, DimensionValues } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 
 const SERVICE = {
@@ -27,19 +27,19 @@ export function drawService(draw: Draw, id: string): ServicePlan {
  * The top quarter of each range is above a limit that code is likely to hard-code: 1024 or 10,000 entries, and 64 KiB
  * or 1 MiB.
  */
-export const MOST = { entries: 1400, longLog: 13_400, bytes: 100_000, largeBytes: 1_400_000 };
+export const MAX_SIZES = { entries: 1400, longLog: 13_400, bytes: 100_000, largeBytes: 1_400_000 };
 
 export const SIZE_SCALES = {
   /** The commands that a minority misses. */
-  backlog: { least: 0, usual: 20, most: MOST.entries },
+  backlog: { least: 0, usual: 20, most: MAX_SIZES.entries },
   /** The commands that a leader accepts while it has no majority. */
-  uncommitted: { least: 0, usual: 2, most: MOST.entries },
+  uncommitted: { least: 0, usual: 2, most: MAX_SIZES.entries },
   /** The size of the largest command or, in a test with snapshots, of a snapshot. */
-  bytes: { least: 0, usual: 100, most: MOST.bytes },
+  bytes: { least: 0, usual: 100, most: MAX_SIZES.bytes },
 };
 
-const LARGE_SCALES = { ...SIZE_SCALES, bytes: { ...SIZE_SCALES.bytes, most: MOST.largeBytes } };
-const LONG_SCALES = { ...LARGE_SCALES, backlog: { ...SIZE_SCALES.backlog, most: MOST.longLog } };
+const LARGE_SCALES = { ...SIZE_SCALES, bytes: { ...SIZE_SCALES.bytes, most: MAX_SIZES.largeBytes } };
+const LONG_SCALES = { ...LARGE_SCALES, backlog: { ...SIZE_SCALES.backlog, most: MAX_SIZES.longLog } };
 
 const SIZE_CHOICES = {
   place: [0, 1, 2, 3],
@@ -75,7 +75,7 @@ const SIZE_CHOICES = {
 } as const;
 
 /** One round of sizes and faults. */
-export type SizePlan = Scaled<typeof SIZE_SCALES> & Drawn<typeof SIZE_CHOICES>;
+export type SizePlan = DimensionValues<typeof SIZE_SCALES> & Drawn<typeof SIZE_CHOICES>;
 
 /**
  * Draws a round in which all sizes are extreme. The sizes use their lower maximums, which keeps the round cheap to
@@ -155,9 +155,9 @@ export const OUTAGE_CHOICES = {
 export type OutageStep = keyof typeof OUTAGE_SCALES;
 
 /** The length of each step, and their order. */
-export type OutagePlan = Scaled<typeof OUTAGE_SCALES> &
+export type OutagePlan = DimensionValues<typeof OUTAGE_SCALES> &
   Drawn<typeof OUTAGE_CHOICES> &
-  Partial<Scaled<typeof WITNESS_SCALES>> & { readonly order: readonly OutageStep[] };
+  Partial<DimensionValues<typeof WITNESS_SCALES>> & { readonly order: readonly OutageStep[] };
 
 /** The longest that a run can take. */
 export const OUTAGES_MS = 3 * DAY;
@@ -170,7 +170,7 @@ export const OUTAGES_MS = 3 * DAY;
 function shortened({
   absenceMs,
   idleMs,
-}: Scaled<typeof OUTAGE_SCALES>): Partial<Scaled<typeof OUTAGE_SCALES>> {
+}: DimensionValues<typeof OUTAGE_SCALES>): Partial<DimensionValues<typeof OUTAGE_SCALES>> {
   return {
     absenceMs: Math.min(absenceMs, 315 * SECOND),
     idleMs: Math.min(idleMs, 68 * SECOND),
@@ -228,7 +228,7 @@ interface Topology {
 }
 
 /** The slowness and the faults of a run. */
-export interface ClusterPlan extends Scaled<typeof CLUSTER_SCALES>, Drawn<typeof CLUSTER_CHOICES> {
+export interface ClusterPlan extends DimensionValues<typeof CLUSTER_SCALES>, Drawn<typeof CLUSTER_CHOICES> {
   readonly topologies: readonly Topology[];
   readonly round: MajorityRound;
   /** The positions in `CLUSTER_STEPS` of the steps that this run includes. */
@@ -238,7 +238,7 @@ export interface ClusterPlan extends Scaled<typeof CLUSTER_SCALES>, Drawn<typeof
 }
 
 /** The largest cluster has this many servers. */
-const MOST_SERVERS = 12;
+const MAX_SERVERS = 12;
 
 /** The steps of a run. A plan refers to them by position. */
 export const CLUSTER_STEPS = [
@@ -259,7 +259,7 @@ export function drawClusterPlan(draw: Draw, isSearched: boolean): ClusterPlan {
   const drawTopology = (isLeaderOutside: boolean): Topology => ({
     place: draw.pick(CLUSTER_CHOICES.place),
     isLeaderOutside,
-    outsiders: Array.from({ length: MOST_SERVERS / 2 }, () => ({
+    outsiders: Array.from({ length: MAX_SERVERS / 2 }, () => ({
       how: draw.pick(OUTSIDERS),
       links: draw.pick([1, 1, 1, 2, 3]),
     })),

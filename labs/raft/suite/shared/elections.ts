@@ -7,7 +7,7 @@ import { say } from '../../src/words.ts';
 import { LEADER_MS, PATIENCE_MS } from './limits.ts';
 
 /** Blocks all messages to `node`. It can still send. */
-export function deafen(cluster: Cluster, node: NodeId): void {
+export function blockIncoming(cluster: Cluster, node: NodeId): void {
   for (const other of cluster.servers) if (other !== node) cluster.network.block(other, node);
 }
 

@@ -73,7 +73,7 @@ export async function committedAt(cluster: Cluster, leader: NodeId): Promise<num
 }
 
 /** The two remaining servers elect a leader and commit a command. Then the third rejoins. */
-export async function goOnWithout(
+export async function commitWithout(
   cluster: Cluster,
   absent: NodeId,
   present: readonly NodeId[],

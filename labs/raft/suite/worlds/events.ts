@@ -1,6 +1,6 @@
 import { compose, disk, uniformDelay } from '@lockstep/test-harness/faults';
-import { drawEach, drawStrikes, strikeEvents } from '@lockstep/test-harness/services';
-import type { Drawn, Strike } from '@lockstep/test-harness/services';
+import { drawEach, drawEventFaults, injectEventFaults } from '@lockstep/test-harness/services';
+import type { Drawn, EventFault } from '@lockstep/test-harness/services';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { reliable } from '../shared/networks.ts';
@@ -20,7 +20,7 @@ const WORLD = {
 
 /** Clock rates. A server with a fast clock times out first; one with a slow clock stays a candidate for longer. */
 const RATES = [1, 1, 3, 0.2] as const;
-const MOST_SERVERS = Math.max(...WORLD.servers);
+const MAX_SERVERS = Math.max(...WORLD.servers);
 
 /** The number of faults in a run. */
 const STRIKES = [2, 3, 4, 6] as const;
@@ -28,7 +28,7 @@ const STRIKES = [2, 3, 4, 6] as const;
 interface Plan {
   readonly world: Drawn<typeof WORLD>;
   readonly rates: readonly number[];
-  readonly strikes: readonly Strike[];
+  readonly strikes: readonly EventFault[];
 }
 
 /** Injects faults at single events in a small cluster, and keeps runs short. See `Lab.searched`. */
@@ -43,8 +43,8 @@ export const events = defineGeneralTest<Cluster, Plan>({
   settings: { isDurable: true },
   plan: (draw) => ({
     world: drawEach(draw, WORLD),
-    rates: Array.from({ length: MOST_SERVERS }, () => draw.pick(RATES)),
-    strikes: drawStrikes(draw, draw.pick(STRIKES)),
+    rates: Array.from({ length: MAX_SERVERS }, () => draw.pick(RATES)),
+    strikes: drawEventFaults(draw, draw.pick(STRIKES)),
   }),
   world: ({ world: { servers, linkMs, diskMs, survival, order, snapshots } }) => ({
     servers,
@@ -65,7 +65,7 @@ async function play(cluster: Cluster, { world, rates, strikes }: Plan): Promise<
     }
   };
   const strike = async (): Promise<void> => {
-    await strikeEvents(cluster.world, cluster.servers, strikes);
+    await injectEventFaults(cluster.world, cluster.servers, strikes);
     isOver = true;
   };
   await cluster.together([load, strike]);

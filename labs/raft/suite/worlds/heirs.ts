@@ -5,10 +5,13 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../src/cluster.ts';
 import { SLOW_WRITE_MS, STORED_MS } from '../shared/timing.ts';
-import type { HeirRound } from './quiet-plan.ts';
+import type { SuccessorRound } from './quiet-plan.ts';
 
 /** Gives the heir a role, and lets a server with a shorter log end its term. Returns the servers that stay away. */
-export async function playHeir(cluster: Cluster, { role, news, delay }: HeirRound): Promise<NodeId[]> {
+export async function playSuccessorRound(
+  cluster: Cluster,
+  { role, news, delay }: SuccessorRound,
+): Promise<NodeId[]> {
   const { world, draw } = cluster;
   await cluster.agree('together');
   const first = await cluster.waitForLeader();

@@ -2,14 +2,14 @@ import {
   drawEach,
   drawMajorityRound,
   drawnNetwork,
-  drawSuccessions,
+  drawLeaderFailures,
   LINKS,
 } from '@lockstep/test-harness/services';
-import type { Drawn, MajorityRound, MajorityRounds, Successions } from '@lockstep/test-harness/services';
+import type { Drawn, MajorityRound, MajorityRounds, LeaderFailures } from '@lockstep/test-harness/services';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
 import { BURST } from './bursts.ts';
 import type { Burst } from './bursts.ts';
-import type { ComesBack } from './rejoining.ts';
+import type { RejoinMode } from './rejoining.ts';
 
 /** How the service above Raft behaves. See `ServiceSettings`. */
 const SERVICE = {
@@ -29,7 +29,7 @@ const LOAD = {
   /** The interval between further commands, or 0 for none. */
   everyMs: [0, 1, 10, 70, 300],
   /** How the servers outside the majority rejoin when the round heals. */
-  comesBack: ['to followers', 'to followers', 'deaf', 'mute'] as readonly ComesBack[],
+  comesBack: ['to followers', 'to followers', 'deaf', 'mute'] as readonly RejoinMode[],
 };
 
 /** Leaves time for a heartbeat between two commands. */
@@ -101,7 +101,7 @@ export interface Plan {
   /** True if each server's service takes snapshots. */
   readonly snapshots: boolean;
   readonly world: Drawn<typeof WORLD>;
-  readonly rounds: readonly (MajorityRound & Successions & Drawn<typeof LOAD>)[];
+  readonly rounds: readonly (MajorityRound & LeaderFailures & Drawn<typeof LOAD>)[];
   /** Whether to measure costs after the repair, using `bursts` as the load. */
   readonly isMeasured: boolean;
   readonly bursts: readonly Burst[];
@@ -118,13 +118,13 @@ export function drawPlan(
     if (draw.pick([false, false, true]))
       return {
         ...drawMajorityRound(draw, VOTES),
-        ...drawSuccessions(draw, { falls: [0] }),
+        ...drawLeaderFailures(draw, { falls: [0] }),
         ...drawEach(draw, SILENCE),
       };
     return {
       ...drawMajorityRound(draw, narrower),
       ...(reordersWrites && { order: 'reordered', survival: 0.5 }),
-      ...drawSuccessions(draw, { falls: successions === true ? [3, 5, 8] : [0, 0, 0, 0, 3] }),
+      ...drawLeaderFailures(draw, { falls: successions === true ? [3, 5, 8] : [0, 0, 0, 0, 3] }),
       ...drawEach(draw, slowDisks === true ? SPARSE_LOAD : snapshots === true ? STEADY_LOAD : LOAD),
     };
   };

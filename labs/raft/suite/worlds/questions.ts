@@ -1,6 +1,6 @@
 import { slowDisk } from '@lockstep/test-harness/faults';
 import type { ShortRound } from '@lockstep/test-harness/services';
-import type { Limits, Only } from '@lockstep/test-harness/suite';
+import type { Limits, PlanLimits } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { NEW_TERM, playElections, playSeries } from './rounds.ts';
 import type { Plan } from './rounds.ts';
@@ -19,7 +19,7 @@ const NEW_LEADER = {
   awaits: ['progress'],
   arrivals: [0],
   withinMs: [3000],
-} as const satisfies Only<ShortRound>;
+} as const satisfies PlanLimits<ShortRound>;
 
 const TIMEOUT = { kind: 'timeout', role: 'joined' } as const;
 

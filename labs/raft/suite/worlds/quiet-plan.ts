@@ -21,7 +21,7 @@ export type Ending =
 export type Obstacle = 'nothing' | 'lost requests' | 'busy service' | 'slow disk' | 'crash';
 
 /** The faults that a part has taught. */
-export interface Taught {
+export interface PartFaults {
   readonly endings: readonly Ending[];
   readonly obstacles: readonly Obstacle[];
   readonly absences: readonly ('cut' | 'down')[];
@@ -65,27 +65,27 @@ export interface CatchUpRound extends Drawn<typeof CATCH_UP> {
   readonly kind: 'catch up';
   readonly leader: (typeof LEADERS)[number];
   readonly obstacle: Obstacle;
-  readonly absence: Taught['absences'][number];
-  readonly snapshot: Taught['snapshots'][number];
+  readonly absence: PartFaults['absences'][number];
+  readonly snapshot: PartFaults['snapshots'][number];
 }
 
 const ROLES = ['voter', 'candidate', 'leader'] as const;
 const NEWS = ['request', 'reply'] as const;
 
 /** A round in which only one server can win the next election, and has just lost its term. */
-export interface HeirRound {
+export interface SuccessorRound {
   readonly kind: 'heir';
   readonly role: (typeof ROLES)[number];
   /** The kind of message that is likely to bring it the later term. */
   readonly news: (typeof NEWS)[number];
-  readonly delay: Taught['delays'][number];
+  readonly delay: PartFaults['delays'][number];
 }
 
 /** A round of a run. */
-export type QuietRound = CommandsRound | CatchUpRound | HeirRound;
+export type QuietRound = CommandsRound | CatchUpRound | SuccessorRound;
 
 /** Log replication. */
-export const REPLICATION: Taught = {
+export const REPLICATION: PartFaults = {
   endings: ['nothing', 'lost requests', 'lost replies', 'busy services', 'no majority', 'new leader'],
   obstacles: ['nothing', 'nothing', 'lost requests', 'busy service'],
   absences: ['cut'],
@@ -94,7 +94,7 @@ export const REPLICATION: Taught = {
 };
 
 /** Persistence. */
-export const PERSISTENCE: Taught = {
+export const PERSISTENCE: PartFaults = {
   endings: ['slow leader disk', 'slow follower disks', 'followers restart', 'leader restarts', 'all restart'],
   obstacles: ['nothing', 'lost requests', 'slow disk', 'crash'],
   absences: ['down', 'down', 'cut'],
@@ -103,7 +103,7 @@ export const PERSISTENCE: Taught = {
 };
 
 /** Log compaction. */
-export const COMPACTION: Taught = {
+export const COMPACTION: PartFaults = {
   endings: ['busy services', 'slow leader disk', 'followers restart', 'all restart'],
   obstacles: ['nothing', 'lost requests', 'busy service', 'crash'],
   absences: ['down', 'cut'],
@@ -112,7 +112,7 @@ export const COMPACTION: Taught = {
 };
 
 /** The races of part E. */
-export const HARDEST: Taught = {
+export const HARDEST: PartFaults = {
   endings: [],
   obstacles: [],
   absences: [],
@@ -121,7 +121,7 @@ export const HARDEST: Taught = {
 };
 
 /** Returns a round for each combination that matters. The seed picks their order, and everything else. */
-export function drawQuietRounds(draw: Draw, taught: Taught): QuietRound[] {
+export function drawQuietRounds(draw: Draw, taught: PartFaults): QuietRound[] {
   const rounds: QuietRound[] = [];
   for (const ending of taught.endings) {
     for (const isBare of [false, true])
@@ -137,7 +137,7 @@ export function drawQuietRounds(draw: Draw, taught: Taught): QuietRound[] {
     }
   }
   const heirs = taught.delays.flatMap((delay) =>
-    ROLES.flatMap((role) => NEWS.map((news): HeirRound => ({ kind: 'heir', role, news, delay }))),
+    ROLES.flatMap((role) => NEWS.map((news): SuccessorRound => ({ kind: 'heir', role, news, delay }))),
   );
   return [...draw.sample(rounds, rounds.length), ...draw.sample(heirs, heirs.length)];
 }

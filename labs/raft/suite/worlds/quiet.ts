@@ -12,9 +12,9 @@ import { losingLarge, reliable } from '../shared/networks.ts';
 import { demandSnapshot, hasRestoredSnapshot, PADDING } from '../shared/snapshots.ts';
 import { waitAtMost } from '../shared/staging.ts';
 import { AWAY_MS, SLOW_WRITE_MS, STORED_MS, WRITTEN_MS } from '../shared/timing.ts';
-import { playHeir } from './heirs.ts';
+import { playSuccessorRound } from './heirs.ts';
 import { COMPACTION, drawQuietRounds, HARDEST, PERSISTENCE, REPLICATION } from './quiet-plan.ts';
-import type { CatchUpRound, CommandsRound, Ending, QuietRound, Taught } from './quiet-plan.ts';
+import type { CatchUpRound, CommandsRound, Ending, QuietRound, PartFaults } from './quiet-plan.ts';
 
 const CAUGHT_UP = 'a server that was behind caught up without a new command';
 
@@ -207,7 +207,7 @@ async function comeBack(cluster: Cluster, server: NodeId, { obstacle }: CatchUpR
 
 /** Returns the servers that stay away. */
 function playRound(cluster: Cluster, round: QuietRound): Promise<NodeId[]> {
-  if (round.kind === 'heir') return playHeir(cluster, round);
+  if (round.kind === 'heir') return playSuccessorRound(cluster, round);
   return round.kind === 'catch up' ? playCatchUp(cluster, round) : playCommands(cluster, round);
 }
 
@@ -228,7 +228,7 @@ const DEMAND =
   'Then no more commands arrive, and a minority may stay away. The leader must still commit what it has ' +
   'accepted, and every connected server must apply as much as the leader (Raft §5.3; Figure 2).';
 
-function quietTest(part: string, taught: Taught, title: string, events: string): Test<Cluster> {
+function quietTest(part: string, taught: PartFaults, title: string, events: string): Test<Cluster> {
   return defineGeneralTest<Cluster, QuietRound[]>({
     id: `raft/${part}/quiet-worlds`,
     title,

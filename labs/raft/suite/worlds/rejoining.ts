@@ -15,10 +15,14 @@ import { AGREE_MS, PATIENCE_MS } from '../shared/limits.ts';
  * as in `raft/E/later-term`. In the other cases, their links work in only one direction, as in
  * `raft/E/deaf-candidate` and `raft/E/stale-leader`.
  */
-export type ComesBack = 'to followers' | 'deaf' | 'mute';
+export type RejoinMode = 'to followers' | 'deaf' | 'mute';
 
 /** Reconnects the servers that are not in `present`. They lack an entry that the others have committed. */
-export async function comeBack(cluster: Cluster, present: readonly NodeId[], how: ComesBack): Promise<void> {
+export async function rejoinServers(
+  cluster: Cluster,
+  present: readonly NodeId[],
+  how: RejoinMode,
+): Promise<void> {
   if (how === 'to followers') return meetFollowers(cluster);
   const { network } = cluster;
   recover(cluster);

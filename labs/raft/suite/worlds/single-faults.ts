@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { disk } from '@lockstep/test-harness/faults';
-import { AIMED, aimFaults, SINGLE_FAULTS } from '@lockstep/test-harness/services';
-import type { Performance } from '@lockstep/test-harness/services';
+import { SINGLE_FAULT_SITUATION, aimFaults, SINGLE_FAULTS } from '@lockstep/test-harness/services';
+import type { EpisodeRun } from '@lockstep/test-harness/services';
 import { defineGeneralTest, type Test } from '@lockstep/test-harness/suite';
 import type { Cluster, Start } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
@@ -37,7 +37,7 @@ const OTHER_FAULTS = [
 ];
 
 /** Prepares one performance of an episode. */
-type Episode = (cluster: Cluster) => Promise<Performance>;
+type Episode = (cluster: Cluster) => Promise<EpisodeRun>;
 
 /** Like `waitForLeader`, but it looks less often. This test waits for dozens of elections. */
 function leaderOf(cluster: Cluster): Promise<NodeId> {
@@ -189,7 +189,7 @@ function singleFaultsTest(
     servers: 3,
     network: reliable,
     disk: () => disk({ writeMs: [WRITE_MS, WRITE_MS], survival: 0 }),
-    situations: { [AIMED]: 'always' },
+    situations: { [SINGLE_FAULT_SITUATION]: 'always' },
     async run(cluster) {
       await commit(cluster, 'first');
       const work = (): Promise<void> => moveOn(cluster);
@@ -204,7 +204,7 @@ function singleFaultsTest(
           withinMs: 3 * ELECTION_MS,
           lingerMs: 3 * WRITE_MS,
         });
-        if (hits > 0) cluster.reached(AIMED);
+        if (hits > 0) cluster.reached(SINGLE_FAULT_SITUATION);
       }
       if (test.settings === undefined) await repairLargeLog(cluster);
     },

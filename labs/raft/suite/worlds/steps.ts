@@ -1,4 +1,4 @@
-import { bareMajority, drawnNetwork, succeed } from '@lockstep/test-harness/services';
+import { bareMajority, drawnNetwork, runLeaderFailures } from '@lockstep/test-harness/services';
 import { OVERLAP } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
@@ -8,7 +8,7 @@ import { AGREE_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { idleSecond, PLAIN } from '../shared/steps.ts';
 import type { Plan } from './plan.ts';
-import { comeBack } from './rejoining.ts';
+import { rejoinServers } from './rejoining.ts';
 import { checkRepaired } from './repaired.ts';
 
 /** Gives commands to leaders until `end`, at a lower rate after the first fifty. */
@@ -43,7 +43,7 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
   network.use(drawnNetwork(plan.world));
   const replicas = { servers, leader: () => cluster.claimants()[0] };
   for (const round of plan.rounds) {
-    await succeed(world, replicas, round, (leader, commands) => {
+    await runLeaderFailures(world, replicas, round, (leader, commands) => {
       for (let i = 0; i < commands; i++) void cluster.start(leader, `in succession ${i}`);
     });
     if (round.commands > 0) startMany(cluster, round.commands);
@@ -57,7 +57,7 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
       await cluster.agree('taken over', present.length, patienceFor(plan));
     }
     if (round.heals) {
-      await comeBack(cluster, present, round.isSlowAfter ? 'to followers' : round.comesBack);
+      await rejoinServers(cluster, present, round.isSlowAfter ? 'to followers' : round.comesBack);
       recover(cluster);
     }
     network.use(drawnNetwork(plan.world));

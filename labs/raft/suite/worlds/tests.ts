@@ -62,7 +62,7 @@ const clockWorlds = withResetClocks(
 );
 
 /** Tests whose seeds pick the cluster as well as the faults. */
-export const drawnWorlds = [
+export const randomWorlds = [
   worldsTest({ id: 'raft/E/worlds', title: TITLES[0], rounds: 6, points: 0.5 }),
   worldsTest({ id: 'raft/E/snapshot-worlds', title: TITLES[1], rounds: 7, points: 0.5, snapshots: true }),
   worldsTest({ id: 'raft/E/succession-worlds', title: FALLS, rounds: 4, points: 0.25, successions: true }),

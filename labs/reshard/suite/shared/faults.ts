@@ -8,26 +8,31 @@ import type { Stage } from './test.ts';
 type Querier = { query(): Promise<Config> };
 
 /** A store in which one shard moves between two groups. `key` is in that shard. */
-export type Scene<Admin = Querier> = Stage<Admin> & Readonly<{ gids: number[]; shard: number; key: string }>;
+export type MoveContext<Admin = Querier> = Stage<Admin> &
+  Readonly<{ gids: number[]; shard: number; key: string }>;
 
 /** Enough for a clerk or a controller to find a leader, and for a leader to notice a configuration. */
 export const MOMENT_MS = 300;
 
 /** Returns a key that stays in a group. Each `set` has another. */
-export async function stayingKey({ cluster, admin, shard }: Scene, gid: number, set = 0): Promise<string> {
+export async function stayingKey(
+  { cluster, admin, shard }: MoveContext,
+  gid: number,
+  set = 0,
+): Promise<string> {
   const staying = shardsOf(await admin.query(), gid).find((one) => one !== shard);
   return cluster.keys(set)[staying ?? shard] ?? '';
 }
 
 /** Gives these groups a reason to take a snapshot. */
-export async function takeSnapshots(scene: Scene, gids = scene.gids): Promise<void> {
+export async function takeSnapshots(scene: MoveContext, gids = scene.gids): Promise<void> {
   await Promise.all(
     gids.map(async (gid) => scene.load.provokeSnapshot(gid, await stayingKey(scene, gid, 2))),
   );
 }
 
 /** Restarts these groups from new snapshots, and lets them get back to work. */
-export async function restartFromSnapshots(scene: Scene, gids = scene.gids): Promise<void> {
+export async function restartFromSnapshots(scene: MoveContext, gids = scene.gids): Promise<void> {
   await takeSnapshots(scene, gids);
   // The followers take theirs after the next heartbeat.
   await scene.world.sleep(MOMENT_MS / 2);
@@ -53,7 +58,7 @@ export async function healSoon({ world }: Cluster): Promise<void> {
 }
 
 /** Sends a read and a write to a leader whose successor has already committed others. */
-export async function askDeposedLeader(scene: Scene, gid: number): Promise<void> {
+export async function askDeposedLeader(scene: MoveContext, gid: number): Promise<void> {
   const { cluster, load } = scene;
   const key = await stayingKey(scene, gid);
   const [reader, writer] = [await load.reader(key, 'c2'), await load.reader(key, 'c2')];
@@ -65,7 +70,7 @@ export async function askDeposedLeader(scene: Scene, gid: number): Promise<void>
 
 /** The leaders miss what a script does. A snapshot must replace their old state, because they may then lead again. */
 export async function withoutLeaders(
-  scene: Scene,
+  scene: MoveContext,
   script: (leaders: NodeId[]) => Promise<void>,
 ): Promise<void> {
   const { cluster, world, gids } = scene;
@@ -80,7 +85,7 @@ export async function withoutLeaders(
 
 /** Keeps a group from committing as a move begins. A write finds the shard there, but commits after it has left. */
 export async function writeBehindMove(
-  scene: Scene,
+  scene: MoveContext,
   gid: number,
   move: () => Promise<unknown>,
 ): Promise<void> {

@@ -3,7 +3,7 @@ import type { NodeId } from '@lockstep/api';
 import { compose, labrpc, slowDirection } from '@lockstep/test-harness/faults';
 import type { Cluster } from '../../src/cluster.ts';
 import type { Config } from '../../src/config.ts';
-import { MOST_CALLS, type Controller } from '../../src/controller.ts';
+import { MAX_CALLS, type Controller } from '../../src/controller.ts';
 import { CONFIGURATIONS, groupOf, upTo } from '../../src/names.ts';
 
 const POLL_MS = 20;
@@ -50,7 +50,7 @@ export async function changeWithFaults(
 ): Promise<void> {
   const { cluster } = controller;
   const change = await controller.stopAfter(0, config);
-  for (const _ of upTo(MOST_CALLS)) {
+  for (const _ of upTo(MAX_CALLS)) {
     const call = await controller.delayed(change);
     if (call === undefined) break;
     const isToGroup = groupOf(call.to) !== CONFIGURATIONS;

@@ -1,6 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
 import { reliable } from '../shared/networks.ts';
 import { ALONE } from '../shared/settings.ts';
 
@@ -19,11 +19,11 @@ export const basic = defineTest<Cluster>({
   async run(cluster) {
     await cluster.administer('joins and leaves', async (one) => {
       await one.query();
-      for (const group of [7, 3, 12, 5, 1]) await one.join(onPaper(group));
+      for (const group of [7, 3, 12, 5, 1]) await one.join(placeholderGroups(group));
       await one.query();
       for (const group of [3, 12, 7, 1, 5]) await one.leave([group]);
       await one.query();
-      await one.join(onPaper(2));
+      await one.join(placeholderGroups(2));
       await history(one);
     });
   },

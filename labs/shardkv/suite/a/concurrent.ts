@@ -1,6 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
 import type { RecordedAdministrator } from '../../src/recorded-administrator.ts';
 import { LOSSY_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
@@ -23,8 +23,8 @@ export const concurrent = defineTest<Cluster>({
     const begun = [];
     for (const [place, machine] of cluster.machines.administrators.entries()) {
       const task = async (one: RecordedAdministrator): Promise<void> => {
-        await one.join(onPaper(place + 1001, place + 2001));
-        await one.join(onPaper(place + 1));
+        await one.join(placeholderGroups(place + 1001, place + 2001));
+        await one.join(placeholderGroups(place + 1));
         await one.query();
         await one.leave([place + 1001, place + 2001]);
       };

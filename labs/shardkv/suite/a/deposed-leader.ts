@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
-import { onPaper } from '../../src/on-paper.ts';
+import { placeholderGroups } from '../../src/placeholder-groups.ts';
 import { reliable } from '../shared/networks.ts';
 import { ALONE } from '../shared/settings.ts';
 
@@ -20,7 +20,7 @@ export const deposedLeader = defineTest<Cluster>({
   network: reliable,
   settings: { ...ALONE, administrators: 2 },
   async run(cluster) {
-    await cluster.administer('a join', (one) => one.join(onPaper(1, 2)));
+    await cluster.administer('a join', (one) => one.join(placeholderGroups(1, 2)));
     const leader = await cluster.waitForLeader();
     const others = cluster.controllers.filter((server) => server !== leader);
     cluster.cut([leader], [...others, cluster.administrator(0)]);

@@ -1,6 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
 import { reliable } from '../shared/networks.ts';
 import { ALONE } from '../shared/settings.ts';
 
@@ -20,7 +20,7 @@ export const historical = defineTest<Cluster>({
   async run(cluster) {
     for (const [round, server] of cluster.controllers.entries()) {
       await cluster.administer('changes and looks back', async (one) => {
-        await one.join(onPaper(round + 1, round + 11));
+        await one.join(placeholderGroups(round + 1, round + 11));
         await history(one);
         await one.leave([round + 11]);
       });

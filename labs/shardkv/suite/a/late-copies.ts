@@ -1,7 +1,7 @@
 import { compose, labrpc, repetition } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
 import { ALONE } from '../shared/settings.ts';
 
 /** The delay of each duplicate. */
@@ -20,7 +20,7 @@ export const lateCopies = defineTest<Cluster>({
   settings: ALONE,
   async run(cluster) {
     await cluster.administer('changes', async (one) => {
-      for (const group of [1, 2, 3]) await one.join(onPaper(group));
+      for (const group of [1, 2, 3]) await one.join(placeholderGroups(group));
     });
     await cluster.sleep(2 * COPY_MS);
     await cluster.administer('a last look', history);

@@ -1,6 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
 import { LOSSY_MS } from '../shared/limits.ts';
 import { unreliable } from '../shared/networks.ts';
 
@@ -27,7 +27,7 @@ export const lookAhead = defineTest<Cluster>({
     const groups = Array.from({ length: AHEAD }, (_, i) => i + 1);
     for (let round = 0; round < ROUNDS; round++) {
       const making = await cluster.begin(maker, 'joins', (machine) =>
-        all(groups, (group) => machine.makeAdministrator().join(onPaper(AHEAD * round + group))),
+        all(groups, (group) => machine.makeAdministrator().join(placeholderGroups(AHEAD * round + group))),
       );
       const asking = await cluster.begin(asker, 'questions', (machine) =>
         all([...groups, ...groups], (ahead) => machine.makeAdministrator().query(AHEAD * round + ahead)),

@@ -1,7 +1,7 @@
 import { SHARDS } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
 import { reliable } from '../shared/networks.ts';
 import { ALONE } from '../shared/settings.ts';
 
@@ -19,10 +19,10 @@ export const move = defineTest<Cluster>({
   settings: ALONE,
   async run(cluster) {
     await cluster.administer('moves', async (one) => {
-      await one.join(onPaper(1, 2));
+      await one.join(placeholderGroups(1, 2));
       for (let shard = 0; shard < SHARDS; shard++) await one.move(shard, shard < SHARDS / 2 ? 2 : 1);
       for (let shard = 0; shard < SHARDS; shard++) await one.move(shard, 2);
-      await one.join(onPaper(3));
+      await one.join(placeholderGroups(3));
       for (let shard = 0; shard < SHARDS; shard++) await one.move(shard, 3);
       await one.leave([1]);
       await history(one);

@@ -1,7 +1,7 @@
 import { NO_GROUP } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
 import { reliable } from '../shared/networks.ts';
 import { ALONE } from '../shared/settings.ts';
 
@@ -19,7 +19,7 @@ export const noGroups = defineTest<Cluster>({
   async run(cluster) {
     await cluster.administer('groups come and go', async (one) => {
       for (const groups of [[1], [2, 3], [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13]]) {
-        await one.join(onPaper(...groups));
+        await one.join(placeholderGroups(...groups));
         await one.leave(groups);
         await one.query();
       }

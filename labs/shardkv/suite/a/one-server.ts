@@ -1,6 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
 import { reliable } from '../shared/networks.ts';
 import { ALONE } from '../shared/settings.ts';
 
@@ -17,7 +17,7 @@ export const oneServer = defineTest<Cluster>({
   settings: { ...ALONE, isForgetful: true },
   async run(cluster) {
     await cluster.administer('changes', async (one) => {
-      await one.join(onPaper(1, 2));
+      await one.join(placeholderGroups(1, 2));
       for (const group of [1, 2]) await one.move(0, group);
       for (const group of [1, 2]) await one.leave([group]);
       await history(one);

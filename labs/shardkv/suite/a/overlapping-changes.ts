@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
 import type { RecordedAdministrator } from '../../src/recorded-administrator.ts';
 import { reliable } from '../shared/networks.ts';
 import { ALONE } from '../shared/settings.ts';
@@ -29,7 +29,7 @@ export const overlappingChanges = defineTest<Cluster>({
     });
     for (const server of cluster.controllers) cluster.network.block(server, machine);
     const begun = await cluster.begin(machine, 'joins', async () => {
-      await Promise.all(kept.flatMap((one) => GROUPS.map((group) => one.join(onPaper(group)))));
+      await Promise.all(kept.flatMap((one) => GROUPS.map((group) => one.join(placeholderGroups(group)))));
     });
     await cluster.sleep(QUIET_MS);
     cluster.network.heal();

@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
 import { reliable } from '../shared/networks.ts';
 import { ALONE } from '../shared/settings.ts';
 
@@ -16,7 +16,7 @@ export const restart = defineTest<Cluster>({
   network: reliable,
   settings: ALONE,
   async run(cluster) {
-    await cluster.administer('a join', (one) => one.join(onPaper(1, 2)));
+    await cluster.administer('a join', (one) => one.join(placeholderGroups(1, 2)));
     cluster.crash(...cluster.controllers);
     cluster.restart(...cluster.controllers);
     // A call would fail while the server boots.

@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Tests that rebalancing is deterministic. */
@@ -18,9 +18,9 @@ export const sameOnAllServers = defineTest<Cluster>({
   settings: { groups: 0 },
   async run(cluster) {
     await cluster.administer('changes', async (one) => {
-      await one.join(onPaper(12, 9, 31, 7, 4));
+      await one.join(placeholderGroups(12, 9, 31, 7, 4));
       await one.leave([31, 4]);
-      await one.join(onPaper(8, 6));
+      await one.join(placeholderGroups(8, 6));
       await history(one);
     });
     for (let i = 0; i < 2; i++) {

@@ -2,7 +2,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { ONE_OF_EACH } from '../../src/keys.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
-import { appendToAll, Kept, readAll, readAndAppend } from '../../src/tasks.ts';
+import { appendToAll, ClerkCache, readAll, readAndAppend } from '../../src/tasks.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Tests that a deposed leader doesn't serve shards that its group has handed over. */
@@ -22,7 +22,7 @@ export const deposedOwner = defineTest<Cluster>({
     await cluster.join(1);
     for (const id of [1, 2]) {
       const { servers } = cluster.group(id);
-      const kept = new Kept();
+      const kept = new ClerkCache();
       const look: Task = async (machine) => {
         await Promise.all(ONE_OF_EACH.map((key) => kept.of(machine).get(key)));
       };

@@ -2,7 +2,7 @@ import { defineTest, textOf } from '@lockstep/test-harness/suite';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
-import { Kept } from '../../src/tasks.ts';
+import { ClerkCache } from '../../src/tasks.ts';
 import { broken } from '../../src/words.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -19,7 +19,7 @@ export const formerOwner = defineTest<Cluster>({
   settings: { groups: 1 },
   async run(cluster) {
     const client = cluster.client(0);
-    const clerk = new Kept();
+    const clerk = new ClerkCache();
     const append: Task = async (machine) => {
       await clerk.of(machine).append(keyOf(0), cluster.token());
     };

@@ -1,11 +1,11 @@
 import { defineTest } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { shardsOf } from '../../src/served.ts';
-import { Kept, readAll } from '../../src/tasks.ts';
+import { ClerkCache, readAll } from '../../src/tasks.ts';
 import { all } from '../shared/across-groups.ts';
 import { BACKLOG_MS } from '../shared/limits.ts';
-import { askUnheard } from '../shared/lost-replies.ts';
+import { startWithRepliesBlocked } from '../shared/lost-replies.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Tests that a handover keeps both groups' results for one clerk. */
@@ -27,16 +27,16 @@ export const interleavedRetries = defineTest<Cluster>({
     for (const round of [0, 1]) {
       const [moving, staying] = [first[round] ?? 0, second[round] ?? 0];
       const keys = [keyOf(moving), keyOf(staying)];
-      const kept = new Kept();
+      const kept = new ClerkCache();
       // The clerk must know the configuration, or it would send its writes only after the move.
       await cluster.run(deaf, 'a first look', async (machine) => {
         for (const key of keys) await kept.of(machine).get(key);
       });
       // Each group gets the clerk's latest writes in one of the rounds.
       const shards = round === 0 ? [moving, staying] : [staying, moving];
-      const waiting: Begun[] = [];
+      const waiting: StartedTask[] = [];
       for (const shard of shards)
-        waiting.push(await askUnheard(cluster, all(cluster, [1, 2]), kept, [shard]));
+        waiting.push(await startWithRepliesBlocked(cluster, all(cluster, [1, 2]), kept, [shard]));
       await cluster.move(moving, 2);
       await cluster.run(other, 'looks', readAll(keys), BACKLOG_MS);
       cluster.network.heal();

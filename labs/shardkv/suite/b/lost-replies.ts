@@ -2,8 +2,8 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { LOG_BYTES } from '../../src/numbers.ts';
-import { Kept } from '../../src/tasks.ts';
-import { askUnheard } from '../shared/lost-replies.ts';
+import { ClerkCache } from '../../src/tasks.ts';
+import { startWithRepliesBlocked } from '../shared/lost-replies.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Without snapshots, these puts exceed the limit on the log. */
@@ -23,12 +23,12 @@ export const lostReplies = defineTest<Cluster>({
   settings: { groups: 1, groupSize: 1, clients: 2, maxLogBytes: LOG_BYTES },
   async run(cluster) {
     const { servers } = cluster.group(1);
-    const [kept, other] = [new Kept(), cluster.clerk(cluster.client(1))];
+    const [kept, other] = [new ClerkCache(), cluster.clerk(cluster.client(1))];
     await cluster.join(1);
     await cluster.run(cluster.client(0), 'a first look', async (machine) => {
       await kept.of(machine).get(keyOf(0));
     });
-    const begun = await askUnheard(cluster, servers, kept, [0]);
+    const begun = await startWithRepliesBlocked(cluster, servers, kept, [0]);
     for (let i = 0; i < PUTS; i++) await other.put(keyOf(1), cluster.token(VALUE_BYTES));
     cluster.crash(...servers);
     cluster.restart(...servers);

@@ -1,11 +1,11 @@
 import { defineTest } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { shardsOf } from '../../src/served.ts';
-import { Kept, readAll, readAndAppend } from '../../src/tasks.ts';
+import { ClerkCache, readAll, readAndAppend } from '../../src/tasks.ts';
 import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
-import { askUnheard } from '../shared/lost-replies.ts';
+import { startWithRepliesBlocked } from '../shared/lost-replies.ts';
 
 /** Tests that an arriving shard's sessions don't overwrite those of other shards. */
 export const retriesInBothGroups = defineTest<Cluster>({
@@ -27,13 +27,13 @@ export const retriesInBothGroups = defineTest<Cluster>({
       [first, second, 2],
       [second, first, 1],
     ] as const) {
-      const kept = new Kept();
-      const open: Begun[] = [];
+      const kept = new ClerkCache();
+      const open: StartedTask[] = [];
       // Send the client's requests to the two groups in turn, so each group sees every other sequence number.
       const [a = 0, b = 0] = from;
       const [c = 0] = to;
       for (const shards of [[a], [c], [b], [c]]) {
-        open.push(await askUnheard(cluster, cluster.servers, kept, shards));
+        open.push(await startWithRepliesBlocked(cluster, cluster.servers, kept, shards));
       }
       for (const shard of [a, b]) await cluster.move(shard, target);
       await cluster.run(

@@ -3,10 +3,10 @@ import type { Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { ELECTION_MS, LOG_BYTES } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
-import { Kept, readAll, readAndAppend } from '../../src/tasks.ts';
+import { ClerkCache, readAll, readAndAppend } from '../../src/tasks.ts';
 import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
-import { askUnheard } from '../shared/lost-replies.ts';
+import { startWithRepliesBlocked } from '../shared/lost-replies.ts';
 
 /** Tests that sessions move with their shard. */
 export const retries = defineTest<Cluster>({
@@ -26,7 +26,7 @@ export const retries = defineTest<Cluster>({
     await cluster.join(1, 2, 3);
     const shards = await shardsOf(cluster, 1);
     for (const way of [[2], [3, 1]]) {
-      const kept = new Kept();
+      const kept = new ClerkCache();
       await cluster.run(
         deaf,
         'a write that is heard',
@@ -35,7 +35,7 @@ export const retries = defineTest<Cluster>({
         },
         BACKLOG_MS,
       );
-      const begun = await askUnheard(cluster, cluster.servers, kept, shards);
+      const begun = await startWithRepliesBlocked(cluster, cluster.servers, kept, shards);
       if (!cluster.hasEnded(begun)) {
         cluster.reached('writes were waiting for their answers when the shards moved');
       }

@@ -1,5 +1,5 @@
 import { defineTest } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
 import { expectServed, shardsOf } from '../../src/served.ts';
@@ -31,7 +31,7 @@ export const unaffected = defineTest<Cluster>({
     await cluster.sleep(QUIET_MS / 2);
     const why = "these shards hadn't moved, and only the previous owner of other shards was down";
     const keys = kept.map((shard) => keyOf(shard));
-    const open: Begun[] = [...(await expectServed(cluster, kept, { why }))];
+    const open: StartedTask[] = [...(await expectServed(cluster, kept, { why }))];
     await cluster.run(client, 'looks and appends to what did not move', readAndAppend(cluster, keys));
     cluster.crash(...alive);
     cluster.restart(...alive);

@@ -1,9 +1,9 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
-import { history } from '../../src/on-paper.ts';
+import { history } from '../../src/placeholder-groups.ts';
 import { appendToAll, readAll, readAndAppend } from '../../src/tasks.ts';
-import { comeAndGo } from '../shared/come-and-go.ts';
+import { joinAndLeaveLoop } from '../shared/join-and-leave.ts';
 import { BACKLOG_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { PATIENT_MS } from '../shared/settings.ts';
@@ -36,7 +36,11 @@ export const administratorCutOff = defineTest<Cluster>({
     await cluster.join(1);
     await cluster.run(client, 'an append to each shard', appendToAll(cluster));
     for (let round = 0; round < 3; round++) {
-      const coming = await cluster.begin(first, 'joins and leaves', comeAndGo(cluster, 3, 40 + 13 * round));
+      const coming = await cluster.begin(
+        first,
+        'joins and leaves',
+        joinAndLeaveLoop(cluster, 3, 40 + 13 * round),
+      );
       await cluster.sleep(200 + 31 * round);
       cluster.crash(...servers);
       await cluster.sleep(QUIET_MS / 3);

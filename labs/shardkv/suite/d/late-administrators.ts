@@ -2,7 +2,7 @@ import { SHARDS } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { LOG_BYTES, QUIET_MS } from '../../src/numbers.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
 import { reliable } from '../shared/networks.ts';
 
 const COMPACTED = 'the controller had taken snapshots when it restarted';
@@ -24,14 +24,14 @@ export const lateAdministrators = defineTest<Cluster>({
   async run(cluster) {
     const [deaf, mortal, other] = [0, 1, 2].map((place) => cluster.administrator(place));
     if (deaf === undefined || mortal === undefined || other === undefined) return;
-    await cluster.administer('a join', (one) => one.join(onPaper(1)));
+    await cluster.administer('a join', (one) => one.join(placeholderGroups(1)));
     for (let round = 2; round < 5; round++) {
       for (const server of cluster.controllers) {
         cluster.network.block(server, deaf);
         cluster.network.block(server, mortal);
       }
       const begun = await cluster.begin(deaf, 'a join that is not heard', async (machine) => {
-        await machine.makeAdministrator().join(onPaper(round));
+        await machine.makeAdministrator().join(placeholderGroups(round));
       });
       await cluster.begin(mortal, 'a move that is not heard', async (machine) => {
         await machine.makeAdministrator().move(round, 1);

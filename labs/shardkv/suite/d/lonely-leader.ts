@@ -3,7 +3,7 @@ import type { Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
-import { Kept, readAll } from '../../src/tasks.ts';
+import { ClerkCache, readAll } from '../../src/tasks.ts';
 import { DEGRADED_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -20,7 +20,7 @@ export const lonelyLeader = defineTest<Cluster>({
   network: reliable,
   settings: { groups: 2 },
   async run(cluster) {
-    const clerk = new Kept();
+    const clerk = new ClerkCache();
     const append = (what: string, keys: readonly string[]): Promise<void> =>
       cluster.run(
         cluster.client(0),

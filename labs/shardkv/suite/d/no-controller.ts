@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { ONE_OF_EACH } from '../../src/keys.ts';
-import { appendToAll, Kept, readAndAppend } from '../../src/tasks.ts';
+import { appendToAll, ClerkCache, readAndAppend } from '../../src/tasks.ts';
 import { reliable } from '../shared/networks.ts';
 
 /** Tests that clerks and groups work without the controller. */
@@ -21,7 +21,7 @@ export const noController = defineTest<Cluster>({
     await cluster.join(1);
     await cluster.run(client, 'an append to each shard', appendToAll(cluster));
     await cluster.join(2);
-    const kept = new Kept();
+    const kept = new ClerkCache();
     await cluster.run(client, 'a look with a clerk', async (machine) => {
       await Promise.all(ONE_OF_EACH.map((key) => kept.of(machine).get(key)));
     });

@@ -2,7 +2,7 @@ import { shardOf } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
-import { Kept, readAll } from '../../src/tasks.ts';
+import { ClerkCache, readAll } from '../../src/tasks.ts';
 import { all, keysOf } from '../shared/across-groups.ts';
 import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
@@ -33,7 +33,7 @@ export const abandonedAndMoved = defineTest<Cluster>({
       [2, 1],
     ] as const) {
       const keys = await keysOf(cluster, [giver, keeper], 0);
-      const clerk = new Kept();
+      const clerk = new ClerkCache();
       const write: Task = async (machine) => {
         const writes = keys.map((key) => ({ key, value: cluster.token() }));
         await clerk.of(machine).transact([], writes);

@@ -1,6 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Task } from '../../src/cluster.ts';
-import { Kept, readAll } from '../../src/tasks.ts';
+import { ClerkCache, readAll } from '../../src/tasks.ts';
 import { all, keysOf } from '../shared/across-groups.ts';
 import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
@@ -32,7 +32,7 @@ export const abandoned = defineTest<Cluster, number[]>({
     await cluster.join(1, 2);
     const keys = await keysOf(cluster, [1, 2], 0);
     for (const delay of delays) {
-      const clerk = new Kept();
+      const clerk = new ClerkCache();
       const write: Task = async (machine) => {
         const writes = keys.map((key) => ({ key, value: cluster.token() }));
         await clerk.of(machine).transact([], writes);

@@ -1,5 +1,5 @@
 import { defineTest } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { drawSeeds } from '../../src/tasks.ts';
 import { audit, bankLoad, openAccounts } from '../../src/transaction-load.ts';
 import { LOSSY_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
@@ -23,7 +23,7 @@ export const bank = defineTest<Cluster, number[]>({
     cluster.allowAtLeast(LOSSY_MS);
     await cluster.join(1, 2, 3);
     await cluster.run(cluster.client(0), 'money comes in', openAccounts);
-    const begun: Begun[] = [];
+    const begun: StartedTask[] = [];
     for (const [place, client] of cluster.clients.entries()) {
       begun.push(await cluster.begin(client, 'transfers', bankLoad(seeds[place] ?? place, 20)));
     }

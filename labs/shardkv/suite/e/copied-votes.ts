@@ -1,6 +1,6 @@
 import { compose, labrpc, repetition, slowDisk } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster, Task } from '../../src/cluster.ts';
+import type { StartedTask, Cluster, Task } from '../../src/cluster.ts';
 import { LOG_BYTES } from '../../src/numbers.ts';
 import { restartGroup } from '../../src/restart.ts';
 import { readAll } from '../../src/tasks.ts';
@@ -78,7 +78,7 @@ export const copiedVotes = defineTest<Cluster, readonly Cut[]>({
       ];
       const keys = pair.flat();
       await cluster.run(other, 'a look', readAll(keys));
-      const begun: Begun[] = [];
+      const begun: StartedTask[] = [];
       for (const each of pair) begun.push(await cluster.begin(one, 'a transaction', writeAll(cluster, each)));
       await cluster.sleep(cutMs);
       const near = GROUPS.filter((group) => group !== away);

@@ -2,7 +2,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { shardsOf } from '../../src/served.ts';
-import { Kept, readAll } from '../../src/tasks.ts';
+import { ClerkCache, readAll } from '../../src/tasks.ts';
 import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -25,7 +25,7 @@ export const emptyCoordinator = defineTest<Cluster>({
     const [deaf, other] = [cluster.client(0), cluster.client(1)];
     await cluster.join(1, 2, 3);
     const [mine, others] = [await shardsOf(cluster, 1), await shardsOf(cluster, 2)];
-    const clerk = new Kept();
+    const clerk = new ClerkCache();
     // Try the read-only shard in both the first and the last position, because most implementations pick one of those
     // as the coordinator.
     for (const place of [0, -1]) {

@@ -3,7 +3,7 @@ import type { Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { AT_ONCE } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
-import { Kept } from '../../src/tasks.ts';
+import { ClerkCache } from '../../src/tasks.ts';
 import { BACKLOG_MS, DELETION_MS, GROWTH_BYTES, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { PATIENT_MS } from '../shared/settings.ts';
@@ -29,7 +29,7 @@ export const interruptedCleanup = defineTest<Cluster>({
     await cluster.join(...GROUPS);
     const keys: string[] = [];
     for (const group of GROUPS) keys.push(keyOf(cluster.draw.pick(await shardsOf(cluster, group))));
-    const [writes, kept] = [keys.map((key) => ({ key, value: '' })), new Kept()];
+    const [writes, kept] = [keys.map((key) => ({ key, value: '' })), new ClerkCache()];
     const task: Task = async (machine) => void (await kept.of(machine).transact([], writes));
     const transact = (): Promise<void> =>
       cluster.run(cluster.client(0), 'transactions', task, TRANSACTIONS_MS);

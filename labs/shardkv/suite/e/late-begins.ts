@@ -2,7 +2,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { AT_ONCE, QUIET_MS } from '../../src/numbers.ts';
-import { Kept } from '../../src/tasks.ts';
+import { ClerkCache } from '../../src/tasks.ts';
 import { DELETION_MS, GROWTH_BYTES } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -18,7 +18,7 @@ export const lateBegins = defineTest<Cluster>({
   network: reliable,
   settings: { groups: 1, groupSize: 1, maxLogBytes: AT_ONCE },
   async run(cluster) {
-    const [client, kept] = [cluster.client(0), new Kept()];
+    const [client, kept] = [cluster.client(0), new ClerkCache()];
     const write =
       (length: number): Task =>
       async (machine) => {

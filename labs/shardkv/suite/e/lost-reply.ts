@@ -1,7 +1,7 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
-import { Kept, readAll } from '../../src/tasks.ts';
+import { ClerkCache, readAll } from '../../src/tasks.ts';
 import { keysOf } from '../shared/across-groups.ts';
 import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
@@ -18,7 +18,7 @@ export const lostReply = defineTest<Cluster>({
   network: reliable,
   settings: { groups: 2, groupSize: 1 },
   async run(cluster) {
-    const [client, kept] = [cluster.client(0), new Kept()];
+    const [client, kept] = [cluster.client(0), new ClerkCache()];
     await cluster.join(1, 2);
     const keys = await keysOf(cluster, [1, 2], 0);
     const write: Task = async (machine) => {

@@ -2,7 +2,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { keyOf, ONE_OF_EACH } from '../../src/keys.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
-import { Kept, readAll } from '../../src/tasks.ts';
+import { ClerkCache, readAll } from '../../src/tasks.ts';
 import { say } from '../../src/words.ts';
 import { LONGEST_PAUSE_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
@@ -23,7 +23,7 @@ export const noController = defineTest<Cluster>({
   settings: { groups: 2 },
   timeLimitMs: LONGEST_PAUSE_MS + PATIENT_MS,
   async run(cluster) {
-    const [client, kept] = [cluster.client(0), new Kept()];
+    const [client, kept] = [cluster.client(0), new ClerkCache()];
     await cluster.join(1, 2);
     const { shards } = await cluster.configuration();
     const [one, other] = [keyOf(shards.indexOf(1)), keyOf(shards.indexOf(2))];

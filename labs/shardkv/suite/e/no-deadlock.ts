@@ -1,6 +1,6 @@
 import { defineTest } from '@lockstep/test-harness/suite';
 import { ACCOUNTS } from '../../src/accounts.ts';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { ALL_SHARDS } from '../../src/keys.ts';
 import { audit, openAccounts } from '../../src/transaction-load.ts';
 import { BACKLOG_MS, LOSSY_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
@@ -27,7 +27,7 @@ export const noDeadlock = defineTest<Cluster>({
     for (const shard of ALL_SHARDS) await cluster.move(shard, 1 + (shard % 3));
     await cluster.run(cluster.client(0), 'money comes in', openAccounts, BACKLOG_MS);
     for (let round = 0; round < 4; round++) {
-      const begun: Begun[] = [];
+      const begun: StartedTask[] = [];
       for (const [place, client] of cluster.clients.entries()) {
         const order = place % 2 === 0 ? ACCOUNTS : ACCOUNTS.toReversed();
         // Even-numbered rounds use overlapping ranges of accounts that start at different shards. Odd rounds use all

@@ -3,7 +3,7 @@ import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { shardsOf } from '../../src/served.ts';
-import { Kept, readAll } from '../../src/tasks.ts';
+import { ClerkCache, readAll } from '../../src/tasks.ts';
 import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 
@@ -63,7 +63,7 @@ async function tellTwoOfThree(cluster: Cluster, away: number): Promise<void> {
   const groups = [1, 2, 3].map((group) => cluster.group(group).servers);
   const owned = await Promise.all([1, 2, 3].map((group) => shardsOf(cluster, group)));
   const keys = owned.map((shards) => keyOf(shards[0] ?? 0, ROUNDS + away));
-  const clerk = new Kept();
+  const clerk = new ClerkCache();
   await cluster.run(writer, 'a look', async (machine) => {
     await Promise.all(keys.map((key) => clerk.of(machine).get(key)));
   });

@@ -1,6 +1,6 @@
 import type { ShardClerk } from '@lockstep/api';
 import { defineTest } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
 import { readAll } from '../../src/tasks.ts';
@@ -20,7 +20,7 @@ type Use = (clerk: ShardClerk) => Promise<unknown>;
 
 /** Runs `write` while `read` waits for the middle key's group. */
 async function writeDuringRead(cluster: Cluster, read: Use, write: Use): Promise<void> {
-  const begun: Begun[] = [];
+  const begun: StartedTask[] = [];
   cluster.cut(all(cluster, [2]), [...all(cluster, [1]), ...cluster.clients]);
   for (const [place, use] of [read, write].entries()) {
     const task = await cluster.begin(cluster.client(place), 'an operation', async (machine) => {

@@ -7,7 +7,7 @@ import { compose, uniformDelay } from '@lockstep/test-harness/faults';
 import type { Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { shardsOf } from '../../src/served.ts';
-import { Kept, readAll } from '../../src/tasks.ts';
+import { ClerkCache, readAll } from '../../src/tasks.ts';
 import { TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { failBlocked, probe } from '../shared/quiet.ts';
@@ -83,7 +83,7 @@ function keysOf({ shard }: Participant): string[] {
 
 /** Starts transactions at all moments of a transaction's span. Then separates the groups, and crashes the clerk. */
 async function abandon(cluster: Cluster, participants: readonly Participant[]): Promise<void> {
-  const [client, kept] = [cluster.client(1), new Kept()];
+  const [client, kept] = [cluster.client(1), new ClerkCache()];
   const transact = (clerk: ShardClerk, place: number): Promise<unknown> =>
     clerk.transact(
       [],

@@ -1,5 +1,5 @@
 import { drawEach, drawScaledRounds, drawScales } from '@lockstep/test-harness/services';
-import type { Dimension, Drawn, Scaled } from '@lockstep/test-harness/services';
+import type { Dimension, Drawn, DimensionValues } from '@lockstep/test-harness/services';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
 import { ALL_SHARDS } from '../../src/keys.ts';
 import { IDLE_MS, SLOWEST_LINK_MS, SLOWEST_MS } from '../../src/numbers.ts';
@@ -58,9 +58,9 @@ export const SCALES = {
 /** The name of a dimension. */
 export type Scale = keyof typeof SCALES;
 
-const USUAL = Object.fromEntries(Object.entries(SCALES).map(([name, { usual }]) => [name, usual])) as Scaled<
-  typeof SCALES
->;
+const USUAL = Object.fromEntries(
+  Object.entries(SCALES).map(([name, { usual }]) => [name, usual]),
+) as DimensionValues<typeof SCALES>;
 
 /** The choices of a step that aren't sizes. */
 const CHOICES = {
@@ -92,7 +92,7 @@ const CHOICES = {
 } as const;
 
 /** Everything that one step draws. */
-export type Step = Scaled<typeof SCALES> & Drawn<typeof CHOICES>;
+export type Step = DimensionValues<typeof SCALES> & Drawn<typeof CHOICES>;
 
 /** Everything that a seed draws. */
 export interface Plan {
@@ -116,7 +116,7 @@ export interface Ranges {
 }
 
 /** Even idle servers take time to simulate, so a cluster has many groups or large groups, but not both. */
-const MOST_GROUP_SERVERS = 15;
+const MAX_GROUP_SERVERS = 15;
 
 /** Draws a cluster and its steps. */
 export function drawPlan(draw: Draw, ranges: Ranges): Plan {
@@ -138,7 +138,7 @@ export function drawPlan(draw: Draw, ranges: Ranges): Plan {
   const maxLogBytes = isFixed || bytes < SMALL_STATE_BYTES ? logBytes : Math.max(logBytes, bytes >> 1);
   return {
     controllers,
-    groups: Math.min(groups, Math.floor(MOST_GROUP_SERVERS / groupSize)),
+    groups: Math.min(groups, Math.floor(MAX_GROUP_SERVERS / groupSize)),
     groupSize,
     ...(logBytes === 0 ? {} : { maxLogBytes }),
     rounds: steps,
@@ -180,7 +180,7 @@ export function slownessOf({ linkMs, peerMs, diskMs }: Step): number {
  * Some designs lock keys one at a time. To keep them within this time, we use fewer keys per transaction when each
  * hop is slow.
  */
-const MOST_LOCKING_MS = 10_000;
+const MAX_LOCKING_MS = 10_000;
 
 /** If this many transactions are waiting, we make the outage long enough to measure the servers' calls. */
 const MANY_WAITING = 30;
@@ -198,7 +198,7 @@ function withinLimits(step: Step): Step {
     outageMs: Math.max(step.outageMs, step.interrupted < MANY_WAITING ? 0 : IDLE_MS),
     peerMs: reduced(step.peerMs),
     diskMs: reduced(step.diskMs),
-    transactionKeys: Math.min(step.transactionKeys, Math.floor(MOST_LOCKING_MS / slowness)),
+    transactionKeys: Math.min(step.transactionKeys, Math.floor(MAX_LOCKING_MS / slowness)),
   };
 }
 

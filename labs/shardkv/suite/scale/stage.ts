@@ -3,7 +3,7 @@ import type { NodeId } from '@lockstep/api';
 import { compose, disk, limitedBandwidth, promptDisk } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { noteScales } from '@lockstep/test-harness/services';
-import type { Begun, Cluster, Task } from '../../src/cluster.ts';
+import type { StartedTask, Cluster, Task } from '../../src/cluster.ts';
 import {
   ELECTION_MS,
   IDLE_MS,
@@ -148,12 +148,12 @@ export class Stage {
   }
 
   /** Waits for tasks that a design may block. Returns false if the time runs out. */
-  endsWithin(tasks: readonly Begun[], withinMs: number): Promise<boolean> {
+  endsWithin(tasks: readonly StartedTask[], withinMs: number): Promise<boolean> {
     return endsWithin(this.cluster, tasks, withinMs, this.#pollMs);
   }
 
   /** Starts a task whose replies are lost, and pauses its machine. The task retries when the machine resumes. */
-  async beginUnanswered(machine: NodeId, what: string, task: Task): Promise<Begun> {
+  async beginUnanswered(machine: NodeId, what: string, task: Task): Promise<StartedTask> {
     const { cluster } = this;
     for (const server of cluster.servers) cluster.network.block(server, machine);
     const begun = await cluster.begin(machine, what, task);

@@ -1,4 +1,4 @@
-import type { Kept } from '../../src/tasks.ts';
+import type { ClerkCache } from '../../src/tasks.ts';
 import { weightOf } from '../shared/operations.ts';
 import type { Operation } from '../shared/operations.ts';
 import type { Stage } from './stage.ts';
@@ -8,7 +8,7 @@ export const REST_MS = 150;
 
 /** What a client does in the background. */
 export interface Traffic {
-  readonly clerk: Kept;
+  readonly clerk: ClerkCache;
   /** The client repeats these operations in turn. */
   readonly operations: readonly Operation[];
   /** The two keys swap roles after each pass through the operations. The client reads both at the end. */

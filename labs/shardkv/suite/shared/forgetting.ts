@@ -1,7 +1,7 @@
 import type { ShardClerk } from '@lockstep/api';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
-import { Kept } from '../../src/tasks.ts';
+import { ClerkCache } from '../../src/tasks.ts';
 import { DELETION_MS, GROWTH_BYTES } from './limits.ts';
 
 /** How many warm-up requests precede the first measurement, and how many come between the two measurements. */
@@ -16,7 +16,7 @@ export async function forgetting(
   cluster: Cluster,
   request: (clerk: ShardClerk, number: number) => Promise<unknown>,
 ): Promise<void> {
-  const kept = new Kept();
+  const kept = new ClerkCache();
   const after = async (requests: number): Promise<number> => {
     const task: Task = async (machine) => {
       for (let i = 0; i < requests; i++) await request(kept.of(machine), i);

@@ -1,6 +1,6 @@
 import { shardOf } from '@lockstep/api';
 import { keyOf } from '../../src/keys.ts';
-import { Kept } from '../../src/tasks.ts';
+import { ClerkCache } from '../../src/tasks.ts';
 import { say } from '../../src/words.ts';
 import { PER_OPERATION_MS, SETTLE_MS, TRANSACTIONS_MS } from './limits.ts';
 import { operationsOf, weightOf } from './operations.ts';
@@ -17,7 +17,7 @@ const FAILED_MS = 150;
  */
 export async function checkIndependence(workload: Workload, most: number): Promise<void> {
   const { cluster, hasTransactions } = workload;
-  const [client, kept, operations] = [cluster.client(0), new Kept(), operationsOf(workload)];
+  const [client, kept, operations] = [cluster.client(0), new ClerkCache(), operationsOf(workload)];
   const seriesMs = (count: number): number => count * weightOf(workload) * PER_OPERATION_MS;
   await cluster.join(1, 2, AWAY);
   const { shards } = await cluster.configuration();

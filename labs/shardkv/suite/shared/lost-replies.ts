@@ -1,10 +1,10 @@
-import type { Begun, Cluster, Task } from '../../src/cluster.ts';
+import type { StartedTask, Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
-import { Kept } from '../../src/tasks.ts';
+import { ClerkCache } from '../../src/tasks.ts';
 
 /** Starts appends and conditional puts on two keys of each shard. */
-function unheard(cluster: Cluster, kept: Kept, shards: readonly number[]): Task {
+function unheard(cluster: Cluster, kept: ClerkCache, shards: readonly number[]): Task {
   return async (machine) => {
     const clerk = kept.of(machine);
     await Promise.all(
@@ -18,12 +18,12 @@ function unheard(cluster: Cluster, kept: Kept, shards: readonly number[]): Task 
 }
 
 /** Starts a client's operations while the replies from these servers are blocked. */
-export async function askUnheard(
+export async function startWithRepliesBlocked(
   cluster: Cluster,
   servers: readonly string[],
-  kept: Kept,
+  kept: ClerkCache,
   shards: readonly number[],
-): Promise<Begun> {
+): Promise<StartedTask> {
   const deaf = cluster.client(0);
   for (const server of servers) cluster.network.block(server, deaf);
   const begun = await cluster.begin(deaf, 'operations that are not heard', unheard(cluster, kept, shards));

@@ -5,7 +5,7 @@
 import { shardOf, type NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { QuietStall } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { ONE_OF_EACH } from '../../src/keys.ts';
 import { readAll } from '../../src/tasks.ts';
 import { broken, say } from '../../src/words.ts';
@@ -14,7 +14,7 @@ import { endsWithin } from './steps.ts';
 
 /** The reads that follow a quiet period. */
 export interface Probe {
-  readonly begun: Begun;
+  readonly begun: StartedTask;
   readonly sinceMs: number;
   readonly isAnswered: boolean;
 }

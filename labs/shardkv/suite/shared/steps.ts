@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { STORE_SCOPE } from '../../src/scopes.ts';
 import { CALLS_AT_REST, SETTLE_MS } from './limits.ts';
 
@@ -9,7 +9,7 @@ const POLL_MS = 2;
 /** Waits like `Cluster.ended`, but returns false if the time runs out. Use it for tasks that a design may block. */
 export async function endsWithin(
   cluster: Cluster,
-  tasks: readonly Begun[],
+  tasks: readonly StartedTask[],
   withinMs: number,
   pollMs = POLL_MS,
 ): Promise<boolean> {

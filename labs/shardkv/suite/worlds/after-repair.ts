@@ -2,11 +2,11 @@ import type { NodeId, ShardClerk } from '@lockstep/api';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { keyOf, ONE_OF_EACH } from '../../src/keys.ts';
 import { QUIET_MS } from '../../src/numbers.ts';
-import { history } from '../../src/on-paper.ts';
+import { history } from '../../src/placeholder-groups.ts';
 import { expectServed } from '../../src/served.ts';
 import { appendToAll, readAll } from '../../src/tasks.ts';
-import type { Kept } from '../../src/tasks.ts';
-import { crowdKeys } from '../../src/crowd.ts';
+import type { ClerkCache } from '../../src/tasks.ts';
+import { concurrentClerkKeys } from '../../src/concurrent-clerks.ts';
 import { Watch } from '../../src/watch.ts';
 import { say } from '../../src/words.ts';
 import {
@@ -32,7 +32,7 @@ export interface Run {
   readonly load: Load;
   readonly part: PartId;
   /** A clerk that has existed since the start of the run. */
-  readonly kept: Kept;
+  readonly kept: ClerkCache;
   /** The time limit for catching up on all of the run's configurations. */
   readonly backlogMs: number;
 }
@@ -47,7 +47,7 @@ export async function checkRepaired(cluster: Cluster, plan: Plan, run: Run): Pro
   const [client] = cluster.clients;
   if (load === 'changes' || client === undefined) return checkController(cluster, plan);
   const repaired: Repaired = { ...run, cluster, client, load };
-  const keys = [...ONE_OF_EACH, ...rounds.flatMap((_, round) => crowdKeys(round))];
+  const keys = [...ONE_OF_EACH, ...rounds.flatMap((_, round) => concurrentClerkKeys(round))];
   await cluster.run(client, 'a look at everything', readAll(keys), backlogMs);
   // The answers may have come from former owners, so the groups may still be catching up.
   await cluster.run(client, 'a look by an old clerk', look(kept, ONE_OF_EACH), backlogMs);
@@ -73,7 +73,7 @@ function recoveryMsOf(load: Load): number {
 }
 
 /** Reads keys with an existing clerk. */
-function look(kept: Kept, keys: readonly string[]): Task {
+function look(kept: ClerkCache, keys: readonly string[]): Task {
   return async (machine) => {
     const clerk = kept.of(machine);
     await Promise.all(keys.map((key) => clerk.get(key)));

@@ -2,9 +2,9 @@ import type { NodeId } from '@lockstep/api';
 import { disk, promptDisk } from '@lockstep/test-harness/faults';
 import { bareMajority } from '@lockstep/test-harness/services';
 import { OVERLAP } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster, Task } from '../../src/cluster.ts';
+import type { StartedTask, Cluster, Task } from '../../src/cluster.ts';
 import { appendToAll, readAll } from '../../src/tasks.ts';
-import { crowdKeys, oneForAll } from '../../src/crowd.ts';
+import { concurrentClerkKeys, writeToAllGroups } from '../../src/concurrent-clerks.ts';
 import { reliable } from '../shared/networks.ts';
 import type { Load, Round } from './plan.ts';
 
@@ -31,12 +31,12 @@ export function repair(cluster: Cluster): void {
 }
 
 /** Injects a fault into one group or the controller. Returns the client tasks that were started meanwhile. */
-export async function trouble(
+export async function injectFault(
   cluster: Cluster,
   round: Round,
   place: number,
   load: Load,
-): Promise<readonly Begun[]> {
+): Promise<readonly StartedTask[]> {
   const group = cluster.groups[(round.replicas - 1) % cluster.groups.length];
   const servers = group?.servers ?? cluster.controllers;
   if (round.deafMs > 0) await deafen(cluster, round);
@@ -55,11 +55,11 @@ async function deafen(cluster: Cluster, { deaf, deafMs }: Round): Promise<void> 
 }
 
 /** Starts a write and waits until the client has its answer, which some servers don't know about yet. */
-async function answer(cluster: Cluster, place: number, load: Load): Promise<Begun> {
+async function answer(cluster: Cluster, place: number, load: Load): Promise<StartedTask> {
   const begun = await cluster.begin(
     cluster.client(0),
     'one write',
-    oneForAll(cluster, place, load === 'transactions'),
+    writeToAllGroups(cluster, place, load === 'transactions'),
   );
   const latest = cluster.world.now + MOMENT_MS;
   while (!cluster.isOver(begun) && cluster.world.now < latest) await cluster.sleep(0.1);
@@ -73,10 +73,10 @@ async function strike(
   round: Round,
   place: number,
   load: Load,
-): Promise<readonly Begun[]> {
+): Promise<readonly StartedTask[]> {
   const { kind, overlap, diskMs } = round;
   const { world, network } = cluster;
-  const begun: Begun[] = [];
+  const begun: StartedTask[] = [];
   const leader = cluster.leader(servers) ?? servers[0] ?? '';
   const struck = kind === 'blackout' ? cluster.servers : servers;
   for (const server of struck) world.useDisk(server, disk({ writeMs: [diskMs / 2, diskMs] }));
@@ -99,7 +99,7 @@ async function inflict(
   leader: NodeId,
   { kind, ms, isWide }: Round,
   place: number,
-): Promise<readonly Begun[]> {
+): Promise<readonly StartedTask[]> {
   const all = cluster.groups.flatMap((group) => group.servers);
   const others = (some: readonly NodeId[]): NodeId[] => all.filter((server) => !some.includes(server));
   switch (kind) {
@@ -151,14 +151,14 @@ function without(servers: readonly NodeId[], ...some: readonly NodeId[]): NodeId
 }
 
 /** How often the script queries the configuration. */
-const LOOK_MS = 60;
+const POLL_MS = 60;
 
 /** Keeps querying the latest configuration. */
 const watchConfigurations: Task = async (machine) => {
   const one = machine.makeAdministrator();
   for (let looks = 0; looks < 8; looks++) {
     await one.query();
-    await machine.sleep(LOOK_MS);
+    await machine.sleep(POLL_MS);
   }
 };
 
@@ -171,7 +171,7 @@ async function depose(
   servers: readonly NodeId[],
   leader: NodeId,
   place: number,
-): Promise<readonly Begun[]> {
+): Promise<readonly StartedTask[]> {
   const others = without(servers, leader);
   const { clients, administrators } = cluster.machines;
   const [reader = '', writer] = clients;
@@ -179,8 +179,8 @@ async function depose(
   for (const [i, machine] of clients.entries()) cluster.cut([machine], i % 2 === 0 ? others : [leader]);
   for (const machine of administrators) cluster.cut([machine], [leader]);
   await cluster.sleep(SUCCESSION_MS);
-  const keys = crowdKeys(place);
-  const begun: Begun[] = [];
+  const keys = concurrentClerkKeys(place);
+  const begun: StartedTask[] = [];
   if (writer !== undefined) begun.push(await cluster.begin(writer, 'writes', appendToAll(cluster, keys)));
   await cluster.sleep(WRITTEN_MS);
   const look = cluster.controllers.includes(leader) ? watchConfigurations : readAll(keys);

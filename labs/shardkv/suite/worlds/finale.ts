@@ -3,7 +3,7 @@ import type { NodeId, ShardWrite } from '@lockstep/api';
 import { compose, disk, duplication, promptDisk } from '@lockstep/test-harness/faults';
 import { OVERLAP } from '@lockstep/test-harness/suite';
 import type { Cluster, Task } from '../../src/cluster.ts';
-import { crowdKeys } from '../../src/crowd.ts';
+import { concurrentClerkKeys } from '../../src/concurrent-clerks.ts';
 import { readAll } from '../../src/tasks.ts';
 import { BACKLOG_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
@@ -31,7 +31,7 @@ export async function playFinale(
   const { returns, againMs, behind, from, boots, moves, isShared, ms } = finale;
   const { network, world } = cluster;
   const [reader, writer] = [cluster.client(0), cluster.client(1)];
-  const keys = crowdKeys(place).slice(0, KEYS);
+  const keys = concurrentClerkKeys(place).slice(0, KEYS);
   const groups = cluster.groups.map(({ servers }) => servers);
   if (againMs > 0) network.use(compose(reliable(), duplication(0.5, againMs)));
   for (const step of returns ? [1, -1] : []) {

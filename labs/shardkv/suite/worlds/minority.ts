@@ -3,7 +3,7 @@ import { nodeAt } from '@lockstep/test-harness/services';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
-import { Kept, readAll } from '../../src/tasks.ts';
+import { ClerkCache, readAll } from '../../src/tasks.ts';
 import { DEGRADED_MS, LEADER_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { recover } from '../shared/quiet.ts';
@@ -26,7 +26,7 @@ export const minorityWorlds = defineGeneralTest<Cluster, number[]>({
   // The follower's distance from the leader in the list of servers.
   plan: (draw) => draw.sample([1, 2, 3, 4], 4),
   async run(cluster, distances) {
-    const old = new Kept();
+    const old = new ClerkCache();
     const append: Task = async (machine) => {
       const clerks = [old.of(machine), ...Array.from({ length: NEW_CLERKS }, () => machine.makeClerk())];
       await Promise.all(clerks.map((clerk, i) => clerk.append(keyOf(i % NEW_CLERKS), cluster.token())));

@@ -1,6 +1,6 @@
 import type { ShardClerk, ShardWrite } from '@lockstep/api';
 import { compose, uniformDelay } from '@lockstep/test-harness/faults';
-import { meetInPairs, PAIRS_MET, singleOperations } from '@lockstep/test-harness/services';
+import { overlapPairs, PAIRS_OVERLAPPED, singleOperations } from '@lockstep/test-harness/services';
 import type { Contender, Contest } from '@lockstep/test-harness/services';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Cluster, Task } from '../../src/cluster.ts';
@@ -53,7 +53,7 @@ export const pairWorlds = defineGeneralTest<Cluster, number>({
   servers: 3,
   network: reliable,
   settings: { groups: 2 },
-  situations: { [PAIRS_MET]: 'always' },
+  situations: { [PAIRS_OVERLAPPED]: 'always' },
   timeLimitMs: PATIENT_MS,
   plan: (draw) => draw.pick(DELAYS_MS),
   world: (delayMs) => ({ network: () => compose(reliable(), uniformDelay(1, delayMs)) }),
@@ -68,13 +68,13 @@ export const pairWorlds = defineGeneralTest<Cluster, number>({
       return { key: keyOf(shard), other: keyOf(draw.pick(elsewhere), 1 + (i % 7)) };
     });
     cluster.pollEvery(10);
-    const hasMet = await meetInPairs({
+    const hasMet = await overlapPairs({
       contenders,
       keys: () => pairs.map((pair) => (draw.chance(0.5) ? pair : { key: pair.other, other: pair.key })),
       uniform: () => draw.uniform(),
       run: (what, task: Task) => cluster.run(cluster.client(0), what, task, TRANSACTIONS_MS),
     });
-    if (hasMet) cluster.reached(PAIRS_MET);
+    if (hasMet) cluster.reached(PAIRS_OVERLAPPED);
     await recover(cluster, { keys: pairs.flatMap(({ key, other }) => [key, other]) });
   },
 });

@@ -3,7 +3,7 @@ import { compose, duplication, uniformDelay, type NetworkModel } from '@lockstep
 import { drawEach, type Drawn } from '@lockstep/test-harness/services';
 import { defineGeneralTest } from '@lockstep/test-harness/suite';
 import type { Client } from '../../src/client.ts';
-import type { Begun, Cluster } from '../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { leadsAgain } from '../../src/leads-again.ts';
 import { say } from '../../src/words.ts';
@@ -12,7 +12,13 @@ import { BACKLOG_MS, PER_CONFIGURATION_MS, TRANSACTIONS_MS } from '../shared/lim
 import { reliable } from '../shared/networks.ts';
 import { recover } from '../shared/quiet.ts';
 import { PATIENT_MS } from '../shared/settings.ts';
-import { drawRejection, drawStory, inOrder, type Operation, type Story } from './stories.ts';
+import {
+  drawRejection,
+  drawOperationSequence,
+  inOrder,
+  type Operation,
+  type OperationSequence,
+} from './operation-sequences.ts';
 
 /*
  * A partition cuts one group off from the others, and so parks many transactions, each at another point of its
@@ -69,7 +75,7 @@ class Parking {
     this.#cluster = cluster;
   }
 
-  async play(round: Round, drawOne: typeof drawStory, isLast: boolean): Promise<void> {
+  async play(round: Round, drawOne: typeof drawOperationSequence, isLast: boolean): Promise<void> {
     const cluster = this.#cluster;
     const { draw } = cluster;
     const { servers } = cluster.group(round.subject === 'moves nearby' ? NEARBY : HOME);
@@ -108,7 +114,7 @@ class Parking {
   }
 
   /** Starts operations at all moments of a transaction's span, and then cuts the far group off. */
-  async #park({ client: fate }: Round, operations: readonly Operation[]): Promise<Begun> {
+  async #park({ client: fate }: Round, operations: readonly Operation[]): Promise<StartedTask> {
     const cluster = this.#cluster;
     const { network } = cluster;
     const client = cluster.client(0);
@@ -151,7 +157,7 @@ class Parking {
   }
 
   /** Has one client's clerk start all operations within `spanMs`. */
-  #begin(client: number, operations: readonly Operation[], spanMs = 0): Promise<Begun> {
+  #begin(client: number, operations: readonly Operation[], spanMs = 0): Promise<StartedTask> {
     return this.#cluster.begin(this.#cluster.client(client), 'many at once', async (machine) => {
       const clerk = this.#clerks.getOrInsertComputed(machine, () => machine.makeClerk());
       const gapMs = spanMs / operations.length;
@@ -161,12 +167,16 @@ class Parking {
     });
   }
 
-  #all(client: number, stories: readonly Story[], part: 'setUp' | 'glance' | 'check'): Promise<void> {
+  #all(
+    client: number,
+    stories: readonly OperationSequence[],
+    part: 'setUp' | 'glance' | 'check',
+  ): Promise<void> {
     const operations = stories.flatMap((story) => story[part] ?? []);
     return this.#finish(this.#begin(client, operations));
   }
 
-  async #finish(...tasks: readonly Promise<Begun>[]): Promise<void> {
+  async #finish(...tasks: readonly Promise<StartedTask>[]): Promise<void> {
     await this.#cluster.ended(
       await Promise.all(tasks),
       say('must be served', {}),
@@ -207,7 +217,11 @@ function links(): NetworkModel {
   return compose(reliable(), uniformDelay(1, 2));
 }
 
-async function play(cluster: Cluster, rounds: readonly Round[], drawOne: typeof drawStory): Promise<void> {
+async function play(
+  cluster: Cluster,
+  rounds: readonly Round[],
+  drawOne: typeof drawOperationSequence,
+): Promise<void> {
   const parking = new Parking(cluster);
   cluster.pollEvery(5);
   await cluster.join(...GROUPS);
@@ -229,7 +243,7 @@ export const parkedWorlds = defineGeneralTest<Cluster, Round[]>({
   situations: { [PARKED]: 'always' },
   timeLimitMs: PATIENT_MS,
   plan: (draw) => AIMS.map((aim) => ({ ...drawEach(draw, ROUND), ...aim })),
-  run: (cluster, rounds) => play(cluster, rounds, drawStory),
+  run: (cluster, rounds) => play(cluster, rounds, drawOperationSequence),
 });
 
 /** One plain round of {@link parkedWorlds}, which rarely draws a transaction that is rejected. */

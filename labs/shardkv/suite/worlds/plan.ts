@@ -237,7 +237,7 @@ const LONGEST_REST_MS = 2_000;
  * The pauses of clients and administrators. Fast or large worlds get longer pauses, so that every world costs about
  * the same to simulate.
  */
-export function restsOf({ isSound, groupSize, width, administrators, restMs, changesMs }: Plan['world']): {
+export function pausesOf({ isSound, groupSize, width, administrators, restMs, changesMs }: Plan['world']): {
   readonly restMs: number;
   readonly changesMs: number;
 } {

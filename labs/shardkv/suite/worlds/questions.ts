@@ -1,7 +1,7 @@
-import type { Limits, Only } from '@lockstep/test-harness/suite';
+import type { Limits, PlanLimits } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import type { Plan, Round } from './plan.ts';
-import { playAndLook } from './script.ts';
+import { playAndRead } from './script.ts';
 
 /* What the handout has taught by each of its questions, as limits on the tests with random faults. */
 
@@ -10,10 +10,10 @@ const about =
   'taught by this step. Every configuration must follow the rules, nothing may be lost or applied twice, and every ' +
   'operation must complete once the faults end.';
 
-const SMALL = { groupSize: [3], clients: [2], keys: [4, 12] } as const satisfies Only<Plan['world']>;
+const SMALL = { groupSize: [3], clients: [2], keys: [4, 12] } as const satisfies PlanLimits<Plan['world']>;
 
 /** No request is lost or duplicated, so none is executed twice. */
-const RELIABLE = { isSound: [true], againMs: [0], administrators: [1] } as const satisfies Only<
+const RELIABLE = { isSound: [true], againMs: [0], administrators: [1] } as const satisfies PlanLimits<
   Plan['world']
 >;
 
@@ -27,7 +27,7 @@ const UNINFORMED = {
   diskMs: [0.1],
   isEager: [false],
   isCrowded: [false],
-} as const satisfies Only<Round>;
+} as const satisfies PlanLimits<Round>;
 
 /** Step 2. No group runs here, so nothing fails. */
 export const balance: Limits<Cluster, Plan> = {
@@ -36,7 +36,7 @@ export const balance: Limits<Cluster, Plan> = {
   about,
   situations: {},
   only: { world: { ...RELIABLE, snapshots: ['never'] }, rounds: { ...UNINFORMED, length: 2 } },
-  run: (cluster, plan) => playAndLook(cluster, plan, 'changes'),
+  run: (cluster, plan) => playAndRead(cluster, plan, 'changes'),
 };
 
 /** Step 5b. */
@@ -50,7 +50,7 @@ export const unassigned: Limits<Cluster, Plan> = {
     rounds: UNINFORMED,
     finales: { length: 0 },
   },
-  run: (cluster, plan) => playAndLook(cluster, plan, 'operations'),
+  run: (cluster, plan) => playAndRead(cluster, plan, 'operations'),
 };
 
 /** Step 6. */
@@ -78,7 +78,7 @@ export const retry: Limits<Cluster, Plan> = {
     rounds: { ...UNINFORMED, ms: [900], deafMs: [400], deaf: [0, 1], heals: [true] },
     finales: { length: 0 },
   },
-  run: (cluster, plan) => playAndLook(cluster, plan, 'operations'),
+  run: (cluster, plan) => playAndRead(cluster, plan, 'operations'),
 };
 
 /** Step 13a. */
@@ -98,5 +98,5 @@ export const recovery: Limits<Cluster, Plan> = {
     },
     finales: { length: 0 },
   },
-  run: (cluster, plan) => playAndLook(cluster, plan, 'transactions'),
+  run: (cluster, plan) => playAndRead(cluster, plan, 'transactions'),
 };

@@ -4,7 +4,7 @@ import { underSchedule } from '@lockstep/test-harness/explore';
 import type { ScenarioPlan } from '@lockstep/test-harness/explore';
 import { defineTest, Interrupted } from '@lockstep/test-harness/suite';
 import type { NodeId } from '@lockstep/api';
-import type { Begun, Cluster, Task } from '../../src/cluster.ts';
+import type { StartedTask, Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
 import { DEGRADED_MS, SETTLE_MS } from '../shared/limits.ts';
@@ -29,7 +29,7 @@ const [MOVING, STAYING] = [0, 1];
 const KEYS: readonly string[] = [keyOf(MOVING), keyOf(MOVING, 1), keyOf(STAYING)];
 
 /** Starts a task on a machine, if it is up. */
-async function attempt(cluster: Cluster, machine: NodeId, what: string, task: Task): Promise<Begun[]> {
+async function attempt(cluster: Cluster, machine: NodeId, what: string, task: Task): Promise<StartedTask[]> {
   try {
     return [await cluster.begin(machine, what, task)];
   } catch (error) {
@@ -39,7 +39,7 @@ async function attempt(cluster: Cluster, machine: NodeId, what: string, task: Ta
 }
 
 /** Waits a limited time for tasks to finish, because a crashed machine may stay down until the schedule ends. */
-async function settled(cluster: Cluster, begun: readonly Begun[]): Promise<void> {
+async function settled(cluster: Cluster, begun: readonly StartedTask[]): Promise<void> {
   const isOver = (): boolean => begun.every((task) => cluster.isOver(task));
   for (let waitedMs = 0; waitedMs < SETTLE_MS && !isOver(); waitedMs += POLL_MS) await cluster.sleep(POLL_MS);
 }

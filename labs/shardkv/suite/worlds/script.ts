@@ -1,17 +1,17 @@
-import type { Begun, Cluster } from '../../src/cluster.ts';
-import { crowd, crowdKeys } from '../../src/crowd.ts';
+import type { StartedTask, Cluster } from '../../src/cluster.ts';
+import { concurrentClerks, concurrentClerkKeys } from '../../src/concurrent-clerks.ts';
 import { drawnChanges } from '../../src/drawn-changes.ts';
-import type { Charge } from '../../src/drawn-changes.ts';
+import type { ManagedGroups } from '../../src/drawn-changes.ts';
 import { beginDrawnTransactions } from '../../src/drawn-transactions.ts';
 import { ALL_SHARDS, keyOf } from '../../src/keys.ts';
-import { history, onPaper } from '../../src/on-paper.ts';
-import { beginLoads, Kept, readAll } from '../../src/tasks.ts';
+import { history, placeholderGroups } from '../../src/placeholder-groups.ts';
+import { beginLoads, ClerkCache, readAll } from '../../src/tasks.ts';
 import { BACKLOG_MS, PER_CONFIGURATION_MS } from '../shared/limits.ts';
 import { recover } from '../shared/quiet.ts';
 import { checkRepaired } from './after-repair.ts';
 import type { Run } from './after-repair.ts';
-import { repair, trouble } from './faults.ts';
-import { networkOf, restsOf } from './plan.ts';
+import { repair, injectFault } from './faults.ts';
+import { networkOf, pausesOf } from './plan.ts';
 import type { Length, Load, Plan, Round } from './plan.ts';
 
 /** The pause between changes. Every controller snapshot holds all configurations, so more changes make a run slower. */
@@ -24,16 +24,16 @@ async function beginChanges(
   cluster: Cluster,
   { world, seeds }: Plan,
   onLatest: (number: number) => void,
-): Promise<Begun[]> {
+): Promise<StartedTask[]> {
   const { administrators } = cluster.machines;
   const isReal = cluster.groups.length > 0;
   const groups = isReal ? cluster.groups.map(({ id }) => id) : ON_PAPER;
-  const restMs = isReal ? restsOf(world).changesMs : PAPER_MS * administrators.length;
-  const begun: Begun[] = [];
+  const restMs = isReal ? pausesOf(world).changesMs : PAPER_MS * administrators.length;
+  const begun: StartedTask[] = [];
   for (const [i, administrator] of administrators.entries()) {
-    const charge: Charge = {
+    const charge: ManagedGroups = {
       groups: groups.filter((_, place) => place % administrators.length === i),
-      serversOf: (ids) => (isReal ? cluster.serversOf(ids) : onPaper(...ids)),
+      serversOf: (ids) => (isReal ? cluster.serversOf(ids) : placeholderGroups(...ids)),
       isLasting: isReal && i === 0 && world.isLasting,
       onLatest,
     };
@@ -54,13 +54,13 @@ function keysOf({ keys }: Plan['world']): string[] {
 }
 
 function allKeysOf({ world, rounds }: Plan): string[] {
-  return [...keysOf(world), ...rounds.flatMap((_, round) => crowdKeys(round))];
+  return [...keysOf(world), ...rounds.flatMap((_, round) => concurrentClerkKeys(round))];
 }
 
-async function beginLoad(cluster: Cluster, { world, seeds }: Plan, load: Load): Promise<Begun[]> {
+async function beginLoad(cluster: Cluster, { world, seeds }: Plan, load: Load): Promise<StartedTask[]> {
   if (load === 'changes') return [];
   const { hasReaders, width, visits } = world;
-  const { restMs } = restsOf(world);
+  const { restMs } = pausesOf(world);
   const keys = keysOf(world);
   return load === 'operations'
     ? beginLoads(cluster, seeds, { keys, restMs, width, hasReaders, visits })
@@ -68,11 +68,15 @@ async function beginLoad(cluster: Cluster, { world, seeds }: Plan, load: Load): 
 }
 
 /** Has many clerks send requests at once. Their machine may crash before they get their answers. */
-async function beginCrowd(cluster: Cluster, round: Round, place: number, load: Load): Promise<Begun> {
+async function beginCrowd(cluster: Cluster, round: Round, place: number, load: Load): Promise<StartedTask> {
   // The first client always survives.
   const isLeft = round.isLeft && cluster.clients.length > 1;
   const client = cluster.client(isLeft ? cluster.clients.length - 1 : place);
-  const begun = await cluster.begin(client, 'many at once', crowd(cluster, place, load === 'transactions'));
+  const begun = await cluster.begin(
+    client,
+    'many at once',
+    concurrentClerks(cluster, place, load === 'transactions'),
+  );
   if (isLeft) {
     await cluster.sleep(round.afterMs);
     cluster.crash(client);
@@ -87,7 +91,7 @@ export async function play(cluster: Cluster, plan: Plan, { load, part }: Length)
 }
 
 /** Like {@link play}, but only reads the result, so it adds no faults and measures no costs. */
-export async function playAndLook(cluster: Cluster, plan: Plan, load: Load): Promise<void> {
+export async function playAndRead(cluster: Cluster, plan: Plan, load: Load): Promise<void> {
   const { backlogMs } = await playFaults(cluster, plan, load);
   if (load === 'changes') await cluster.administer('a look at all configurations', history);
   else await cluster.run(cluster.client(0), 'a look at everything', readAll(allKeysOf(plan)), backlogMs);
@@ -99,7 +103,7 @@ async function playFaults(
   load: Load,
 ): Promise<Pick<Run, 'kept' | 'backlogMs'>> {
   const { world, rounds } = plan;
-  const kept = new Kept();
+  const kept = new ClerkCache();
   let configurations = 0;
   const changing = await beginChanges(
     cluster,
@@ -119,7 +123,7 @@ async function playFaults(
     // many such clerks would swamp the run.
     const isCrowded = round.isCrowded && round.kind !== 'deposed leader' && load !== 'changes';
     if (isCrowded) begun.push(await beginCrowd(cluster, round, place, load));
-    begun.push(...(await trouble(cluster, round, place, load)));
+    begun.push(...(await injectFault(cluster, round, place, load)));
     if (!round.heals) continue;
     repair(cluster);
     cluster.network.use(networkOf(world));

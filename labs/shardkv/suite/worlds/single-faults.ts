@@ -1,13 +1,19 @@
 import { shardOf, type NodeId, type ShardWrite } from '@lockstep/api';
 import { disk } from '@lockstep/test-harness/faults';
-import { AIMED, aimFaults, drawEach, RAFT_SCOPE, SINGLE_FAULTS } from '@lockstep/test-harness/services';
-import type { Drawn, Performance } from '@lockstep/test-harness/services';
+import {
+  SINGLE_FAULT_SITUATION,
+  aimFaults,
+  drawEach,
+  RAFT_SCOPE,
+  SINGLE_FAULTS,
+} from '@lockstep/test-harness/services';
+import type { Drawn, EpisodeRun } from '@lockstep/test-harness/services';
 import { defineGeneralTest, type Test } from '@lockstep/test-harness/suite';
-import type { Begun, Cluster, Task } from '../../src/cluster.ts';
+import type { StartedTask, Cluster, Task } from '../../src/cluster.ts';
 import { keyOf } from '../../src/keys.ts';
 import { AT_ONCE, ELECTION_MS } from '../../src/numbers.ts';
 import { shardsOf } from '../../src/served.ts';
-import { Kept, readAll } from '../../src/tasks.ts';
+import { ClerkCache, readAll } from '../../src/tasks.ts';
 import { DELETION_MS, PER_CONFIGURATION_MS, SETTLE_MS, TRANSACTIONS_MS } from '../shared/limits.ts';
 import { reliable } from '../shared/networks.ts';
 import { recover } from '../shared/quiet.ts';
@@ -47,7 +53,7 @@ async function aim(
   cluster: Cluster,
   trials: number,
   lingerMs: number,
-  prepare: () => Performance,
+  prepare: () => EpisodeRun,
 ): Promise<void> {
   const hits = await aimFaults(cluster.world, {
     prepare: () => Promise.resolve(prepare()),
@@ -58,7 +64,7 @@ async function aim(
     withinMs: SETTLE_MS,
     lingerMs,
   });
-  if (hits > 0) cluster.reached(AIMED);
+  if (hits > 0) cluster.reached(SINGLE_FAULT_SITUATION);
 }
 
 /** Moves one shard back and forth between two groups, while a clerk that knows only the old owner appends to it. */
@@ -68,8 +74,8 @@ async function handovers(cluster: Cluster): Promise<void> {
   const large = keyOf(shard);
   const key = keyOf(shard, 1);
   const client = cluster.client(0);
-  const clerk = new Kept();
-  const append = (): Promise<Begun> =>
+  const clerk = new ClerkCache();
+  const append = (): Promise<StartedTask> =>
     cluster.begin(
       client,
       'an append',
@@ -82,7 +88,7 @@ async function handovers(cluster: Cluster): Promise<void> {
   await aim(cluster, 24, PER_CONFIGURATION_MS, () => {
     const former = cluster.group(owner).servers;
     owner = 3 - owner;
-    const tasks: Begun[] = [];
+    const tasks: StartedTask[] = [];
     return {
       roleOf: (node) => (former.includes(node) ? 'former owner' : node.charAt(0)),
       async begin() {
@@ -136,7 +142,7 @@ async function transactions(cluster: Cluster): Promise<void> {
   const owned = [await shardsOf(cluster, 1), await shardsOf(cluster, 2)];
   const keys = owned.map((shards) => keyOf(cluster.draw.pick(shards)));
   const client = cluster.client(0);
-  const clerk = new Kept();
+  const clerk = new ClerkCache();
   let versions = keys.map(() => 0);
   const look = (): Promise<void> =>
     cluster.run(
@@ -154,8 +160,8 @@ async function transactions(cluster: Cluster): Promise<void> {
     async (machine) => void (await clerk.of(machine).transact(keys, [])),
   );
   /** @param stale the position of a write whose condition fails, or -1. */
-  const episode = (stale: number): Performance => {
-    const tasks: Begun[] = [];
+  const episode = (stale: number): EpisodeRun => {
+    const tasks: StartedTask[] = [];
     const write = (key: string, i: number): ShardWrite => {
       const version = (versions[i] ?? 0) + (i === stale ? 1 : 0);
       return { key, value: cluster.token(), version };
@@ -188,8 +194,8 @@ async function abandonAfterMoves(
 ): Promise<void> {
   const client = cluster.client(1);
   let swaps = 0;
-  const prepare = async (): Promise<Performance> => {
-    const clerk = new Kept();
+  const prepare = async (): Promise<EpisodeRun> => {
+    const clerk = new ClerkCache();
     const write: Task = async (machine) => {
       await clerk.of(machine).transact(
         [],
@@ -200,7 +206,7 @@ async function abandonAfterMoves(
     swaps++;
     for (const [i, key] of keys.entries()) await cluster.move(shardOf(key), 1 + ((i + swaps) % 2));
     await look();
-    const tasks: Begun[] = [];
+    const tasks: StartedTask[] = [];
     return {
       roleOf: (node) => (node === client ? 'client' : node.charAt(0)),
       begin: async () => void tasks.push(await cluster.begin(client, 'a transaction', write)),
@@ -233,7 +239,7 @@ function singleFaultsTest(
     servers: 3,
     network: reliable,
     settings: { groups: 2, clients: 2 },
-    situations: { [AIMED]: 'always' },
+    situations: { [SINGLE_FAULT_SITUATION]: 'always' },
     timeLimitMs: PATIENT_MS,
     plan: (draw) => drawEach(draw, WORLD),
     world: ({ hasSnapshots, writeMs }) => ({

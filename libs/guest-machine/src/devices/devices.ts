@@ -4,7 +4,7 @@ import type { Exit } from '../machine.ts';
 import { REGISTER } from '../layout.ts';
 import type { Memory } from '../memory.ts';
 import { INTERRUPT } from '../processor/csr.ts';
-import { ASKED, FAULT, type Bus } from '../processor/processor.ts';
+import { NEEDS_INPUT, FAULT, type Bus } from '../processor/processor.ts';
 import { Disk } from './disk.ts';
 import { Network } from './network.ts';
 
@@ -47,12 +47,12 @@ export class Devices implements Bus {
         return this.#memory.bytes.length;
       case REGISTER.clockLow:
         this.question = 'clock';
-        return ASKED;
+        return NEEDS_INPUT;
       case REGISTER.clockHigh:
         return this.#clockHigh;
       case REGISTER.entropy:
         this.question = 'entropy';
-        return ASKED;
+        return NEEDS_INPUT;
       case REGISTER.timer:
         return this.timer?.delayUs ?? 0;
       case REGISTER.receiveLength:

@@ -9,7 +9,7 @@ import { PC, runFast } from './fast-loop.ts';
 export interface Bus {
   /** Bits of mip. */
   pending(): number;
-  /** Returns the register's value, {@link FAULT} or {@link ASKED}. */
+  /** Returns the register's value, {@link FAULT} or {@link NEEDS_INPUT}. */
   load(address: number): number;
   /** Returns false if the register doesn't exist or rejects the value. */
   store(address: number, word: number): boolean;
@@ -20,7 +20,7 @@ export interface Bus {
 /** The register doesn't exist. */
 export const FAULT = -1;
 /** The value must come from outside the machine, so the instruction has to wait. */
-export const ASKED = -2;
+export const NEEDS_INPUT = -2;
 
 /** Causes of exceptions. */
 export const CAUSE = {
@@ -188,7 +188,7 @@ export class Processor {
     const isWord = (fields & 255) === OP.lw && (address & 3) === 0;
     const word = isWord ? this.#bus.load(address) : FAULT;
     if (word === FAULT) return this.#except(CAUSE.loadFault, address);
-    if (word === ASKED) return 'asked';
+    if (word === NEEDS_INPUT) return 'asked';
     return this.#retire((fields >> 8) & 255, word);
   }
 

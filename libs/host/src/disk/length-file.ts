@@ -15,7 +15,7 @@ export async function openLengthFile(files: Files): Promise<OpenFile> {
 }
 
 /** Encodes a length. The salt ties it to one log, because a rewritten log may be shorter. */
-export function toLengthNote(length: number, salt: number): Buffer {
+export function encodeLength(length: number, salt: number): Buffer {
   const note = Buffer.alloc(LENGTH_BYTES + 4);
   note.writeUIntLE(length, 0, LENGTH_BYTES);
   note.writeUInt32LE(crc32(note.subarray(0, LENGTH_BYTES), salt), LENGTH_BYTES);
@@ -26,5 +26,5 @@ export function toLengthNote(length: number, salt: number): Buffer {
 export async function readLength(files: Files, salt: number): Promise<number> {
   const note = Buffer.from((await files.read(NAME)) ?? []);
   const length = note.length < LENGTH_BYTES ? 0 : note.readUIntLE(0, LENGTH_BYTES);
-  return note.equals(toLengthNote(length, salt)) ? length : 0;
+  return note.equals(encodeLength(length, salt)) ? length : 0;
 }

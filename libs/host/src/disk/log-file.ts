@@ -9,8 +9,8 @@ import type { Batch } from './contents.ts';
 import { CorruptDiskError } from './corrupt.ts';
 import { closedOnFailure } from './files.ts';
 import type { Files, OpenFile } from './files.ts';
-import { openLengthFile, readLength, toLengthNote } from './length-file.ts';
-import { encodeBatch, MAX_BATCH_BYTES, nextMark, readRecord, recordBytes, toRecord } from './record.ts';
+import { openLengthFile, readLength, encodeLength } from './length-file.ts';
+import { encodeBatch, MAX_BATCH_BYTES, nextMarker, readRecord, recordBytes, toRecord } from './record.ts';
 
 /*
  * A node's log is a header followed by records.
@@ -115,7 +115,7 @@ export class LogFile {
   /** Notes the log's length, so that the next start detects a lost or damaged end. */
   async noteLength(): Promise<void> {
     this.#lengthFile ??= await openLengthFile(this.#files);
-    await this.#lengthFile.write(toLengthNote(this.#bytes, this.#salt), 0);
+    await this.#lengthFile.write(encodeLength(this.#bytes, this.#salt), 0);
   }
 
   /** Replaces the log with a new file that holds exactly `contents`. It is durable when the promise resolves. */
@@ -232,11 +232,11 @@ function readRecords(
 /** Scans the valid records after a damaged one, and returns the highest position that they record as durable. */
 function durableAccordingToRest(file: Buffer, broken: number, salt: number): number {
   let durableUpTo = 0;
-  let position = nextMark(file, broken + 1);
+  let position = nextMarker(file, broken + 1);
   while (position < file.length) {
     const record = readRecord(file, position, salt);
     if (record !== undefined) durableUpTo = Math.max(durableUpTo, record.durableUpTo);
-    position = record === undefined ? nextMark(file, position + 1) : record.end;
+    position = record === undefined ? nextMarker(file, position + 1) : record.end;
   }
   return durableUpTo;
 }

@@ -68,7 +68,7 @@ export function readRecord(file: Buffer, position: number, salt: number): Stored
 }
 
 /** Finds the next record marker at or after `position`. Returns the file's length if there is none. */
-export function nextMark(file: Buffer, position: number): number {
+export function nextMarker(file: Buffer, position: number): number {
   const found = file.indexOf(MARK, position);
   return found < 0 ? file.length : found;
 }

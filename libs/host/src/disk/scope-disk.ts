@@ -1,12 +1,12 @@
 import { decode, encode } from '@lockstep/api';
 import type { Disk, Value } from '@lockstep/api';
-import type { Life } from '../life.ts';
+import type { BootLifetime } from '../boot-lifetime.ts';
 import { handled, never } from '../promises.ts';
 import type { Change } from './contents.ts';
 import type { Storage } from './storage.ts';
 
 /** The disk of one scope. */
-export function makeDisk(storage: Storage, scope: string, life: Life): Disk {
+export function makeDisk(storage: Storage, scope: string, life: BootLifetime): Disk {
   return {
     write: (batch) => {
       if (!life.isAlive) return never();
@@ -47,7 +47,7 @@ function readAll(storage: Storage, scope: string, prefix: string): Promise<[stri
 }
 
 /** Settles in a separate event, so that a node can't depend on reads from memory being instant. */
-function respond(life: Life, answer: Promise<unknown>): Promise<unknown> {
+function respond(life: BootLifetime, answer: Promise<unknown>): Promise<unknown> {
   return new Promise((resolve, reject) => {
     if (!life.isAlive) return;
     const later = (settle: () => void): void => {
@@ -62,7 +62,7 @@ function respond(life: Life, answer: Promise<unknown>): Promise<unknown> {
   });
 }
 
-function whileAlive(life: Life, promise: Promise<void>): Promise<void> {
+function whileAlive(life: BootLifetime, promise: Promise<void>): Promise<void> {
   return new Promise((resolve, reject) => {
     promise.then(
       () => {

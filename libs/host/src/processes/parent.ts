@@ -14,7 +14,7 @@ export interface ChildOptions<Settings, Message> {
 }
 
 /** How a process exited. */
-export interface Ending {
+export interface ProcessExit {
   /** The exit status, or null if a signal killed the process. */
   readonly status: number | null;
   readonly signal: NodeJS.Signals | null;
@@ -25,7 +25,7 @@ export interface Ending {
 /** A running child process. */
 export interface RunningChild {
   readonly pid: number;
-  readonly ended: Promise<Ending>;
+  readonly ended: Promise<ProcessExit>;
   /** Sends the program any value that `structuredClone` accepts. */
   send(message: object): void;
   /** Kills the process with SIGKILL. */
@@ -62,7 +62,7 @@ export function startChild<Settings, Message>(options: ChildOptions<Settings, Me
   return { pid, ended, send, kill: () => void child.kill('SIGKILL') };
 }
 
-function endingOf(child: ChildProcess): Promise<Ending> {
+function endingOf(child: ChildProcess): Promise<ProcessExit> {
   let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream?.on('data', (chunk) => (output = (output + String(chunk)).slice(-KEPT_CHARACTERS)));
@@ -74,7 +74,7 @@ function endingOf(child: ChildProcess): Promise<Ending> {
 }
 
 /** Describes how a process exited, as in `it was killed by SIGKILL`. */
-export function describeEnding({ status, signal, output }: Ending): string {
+export function describeProcessExit({ status, signal, output }: ProcessExit): string {
   // After an uncaught error, Node prints its version last.
   const lines = output
     .trimEnd()

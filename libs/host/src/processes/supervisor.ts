@@ -1,5 +1,5 @@
 import { startChild } from './parent.ts';
-import type { Ending, RunningChild } from './parent.ts';
+import type { ProcessExit, RunningChild } from './parent.ts';
 
 /** The program that a {@link Supervisor} runs, and its callbacks. */
 export interface SupervisorOptions<Message> {
@@ -10,7 +10,7 @@ export interface SupervisorOptions<Message> {
   received(id: string, message: Message): void;
   started?(id: string, pid: number): void;
   /** Called when a process exits on its own. Return true to restart it. */
-  ended(id: string, ending: Ending): boolean;
+  ended(id: string, ending: ProcessExit): boolean;
 }
 
 /** Starts processes, and restarts them when they exit. */

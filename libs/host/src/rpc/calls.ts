@@ -9,7 +9,7 @@ import {
   type NodeId,
 } from '@lockstep/api';
 import { describeThrown } from '../describe-thrown.ts';
-import type { Life } from '../life.ts';
+import type { BootLifetime } from '../boot-lifetime.ts';
 import type { HostLimits } from '../limits.ts';
 import { handled, never } from '../promises.ts';
 import type { Outcome } from './exchange.ts';
@@ -19,7 +19,7 @@ import type { PeerLink } from './peer-link.ts';
 
 /** The components of a node that are needed to make a call. */
 export interface CallParts {
-  readonly life: Life;
+  readonly life: BootLifetime;
   readonly clock: Clock;
   readonly limits: HostLimits;
   readonly network: Network;

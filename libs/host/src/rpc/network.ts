@@ -1,5 +1,5 @@
 import type { NodeId, RpcError } from '@lockstep/api';
-import type { Life } from '../life.ts';
+import type { BootLifetime } from '../boot-lifetime.ts';
 import type { HostOptions } from '../options.ts';
 import { Acceptor } from './acceptor.ts';
 import type { PeerAddress } from './address.ts';
@@ -18,7 +18,7 @@ export class Network {
     parts: LinkParts,
     { peers, callers = [] }: Pick<HostOptions, 'peers' | 'callers'>,
     services: Services,
-    life: Life,
+    life: BootLifetime,
   ) {
     this.#parts = parts;
     for (const [id, address] of Object.entries(peers)) {

@@ -3,7 +3,12 @@ import { isObserver, type Model, type Operation } from '../model.ts';
 import type { Sentence } from '@lockstep/sentences';
 import { show } from '../models/format.ts';
 import { say } from '../words.ts';
-import { firstBroken, STEPS_PER_QUESTION, type Broken, type ExplainOptions } from './broken.ts';
+import {
+  firstViolatingPartition,
+  STEPS_PER_QUESTION,
+  type Broken,
+  type ExplainOptions,
+} from './first-violation.ts';
 import { findCore, type Core } from './core.ts';
 import { growContradiction } from './grow.ts';
 import { judge, suspectsOf } from '../judge.ts';
@@ -48,7 +53,7 @@ export function explain<State, Input, Output>(
   history: readonly Operation<Input, Output>[],
   options: ExplainOptions = {},
 ): Explanation | undefined {
-  const broken = firstBroken(model, history, options);
+  const broken = firstViolatingPartition(model, history, options);
   if (broken === undefined) return undefined;
   const { partition } = broken;
   const conflict = explainConflict(model, broken, options.msAt);

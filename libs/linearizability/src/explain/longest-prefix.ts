@@ -1,6 +1,6 @@
 import { returnOf, type Model, type Operation } from '../model.ts';
 import type { Sentence } from '@lockstep/sentences';
-import { firstBroken, type Broken, type ExplainOptions } from './broken.ts';
+import { firstViolatingPartition, type Broken, type ExplainOptions } from './first-violation.ts';
 import { prefixSentence } from './sentence.ts';
 
 /** The longest linearizable prefix of a history that isn't linearizable. Indexes refer to the history. */
@@ -24,7 +24,7 @@ export function findLongestPrefix<State, Input, Output>(
   history: readonly Operation<Input, Output>[],
   options: ExplainOptions = {},
 ): (LongestPrefix & { readonly sentence: string; readonly phrase: Sentence }) | undefined {
-  const broken = firstBroken(model, history, options);
+  const broken = firstViolatingPartition(model, history, options);
   if (broken === undefined) return undefined;
   const { operations } = broken.partition;
   const phrase = prefixSentence(model, operations, broken, options.msAt);

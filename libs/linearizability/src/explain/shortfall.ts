@@ -1,5 +1,5 @@
 import type { Model, Operation } from '../model.ts';
-import type { ExplainOptions } from './broken.ts';
+import type { ExplainOptions } from './first-violation.ts';
 import type { Sentence } from '@lockstep/sentences';
 import { say } from '../words.ts';
 import { Names } from './names.ts';

@@ -1,7 +1,7 @@
 import { judgeAgain } from '../judge.ts';
 import { returnOf, type Model } from '../model.ts';
 import { bisect } from './bisect.ts';
-import type { Broken } from './broken.ts';
+import type { Broken } from './first-violation.ts';
 import { prefixOf, returnsOf } from './prefix.ts';
 
 /**

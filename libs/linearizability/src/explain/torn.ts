@@ -1,7 +1,7 @@
 import { returnOf, type Model, type Operation } from '../model.ts';
 import type { Sentence } from '@lockstep/sentences';
 import { say } from '../words.ts';
-import type { ExplainOptions } from './broken.ts';
+import type { ExplainOptions } from './first-violation.ts';
 import { Names } from './names.ts';
 import { returnOrder } from './prefix.ts';
 

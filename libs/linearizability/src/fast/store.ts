@@ -1,10 +1,10 @@
 import { Budget } from '../limit.ts';
 import type { Decision, Model, Operation } from '../model.ts';
 import { search } from '../search/search.ts';
-import type { StoreInput, StoreOutput, Versioned } from '../models/operations.ts';
+import type { StoreInput, StoreOutput, VersionedValue } from '../models/operations.ts';
 
 type StoreOperation = Operation<StoreInput, StoreOutput>;
-type StoreModel = Model<Versioned, StoreInput, StoreOutput>;
+type StoreModel = Model<VersionedValue, StoreInput, StoreOutput>;
 
 /**
  * Checks a store's history with a heavily pruned search. Responses include versions, so we know in advance which

@@ -42,7 +42,7 @@ export type KvInput =
 export type KvOutput = string | boolean;
 
 /** A value and how many times it has been written. */
-export interface Versioned {
+export interface VersionedValue {
   readonly value: string;
   readonly version: number;
 }
@@ -55,7 +55,7 @@ export type VersionedInput =
   | { readonly op: 'put'; readonly key: string; readonly value: string; readonly version: number };
 
 /** The entry that a get returned, or whether a put succeeded. */
-export type VersionedOutput = Versioned | boolean;
+export type VersionedOutput = VersionedValue | boolean;
 
 /**
  * An operation on a store that counts all writes to each key, conditional or not. A new key holds "" at version 0.
@@ -69,7 +69,7 @@ export type StoreInput =
  * A get returns the entry, and a write returns the version that it created. A put-if returns false if it found
  * another version.
  */
-export type StoreOutput = Versioned | number | false;
+export type StoreOutput = VersionedValue | number | false;
 
 /** A write in a transaction. With `version`, the transaction commits only if the key has that version. */
 export interface ConditionalWrite {
@@ -91,14 +91,14 @@ export type TransactionsInput = StoreInput | Transact;
 /** The entries that a transaction read, in the order of its `reads`, and whether it committed. */
 export interface Transacted {
   readonly hasCommitted: boolean;
-  readonly entries: readonly Versioned[];
+  readonly entries: readonly VersionedValue[];
 }
 
 /** The output of {@link store} for one key, or of a transaction. */
 export type TransactionsOutput = StoreOutput | Transacted;
 
 /** The entries of all keys that were ever written. */
-export type Entries = ReadonlyMap<string, Versioned>;
+export type Entries = ReadonlyMap<string, VersionedValue>;
 
 /** The distinct keys that an operation reads or writes. */
 export function keysOf(input: TransactionsInput): readonly string[] {

@@ -4,9 +4,13 @@ import type { Sentence } from '@lockstep/sentences';
 import { shownKey } from '../shown-key.ts';
 import { say } from '../words.ts';
 import { show } from './format.ts';
-import type { StoreInput, StoreOutput, Versioned } from './operations.ts';
+import type { StoreInput, StoreOutput, VersionedValue } from './operations.ts';
 
-function step(state: Versioned, input: StoreInput, output: StoreOutput | undefined): Versioned | undefined {
+function step(
+  state: VersionedValue,
+  input: StoreInput,
+  output: StoreOutput | undefined,
+): VersionedValue | undefined {
   if (input.op === 'get') {
     if (output === undefined) return state;
     const isSame =
@@ -55,7 +59,7 @@ export function describeGet(key: string, output: StoreOutput | undefined): strin
 }
 
 /** A store of versioned values with get, put, append and conditional put, judged key by key. */
-export const store: Model<Versioned, StoreInput, StoreOutput> = {
+export const store: Model<VersionedValue, StoreInput, StoreOutput> = {
   name: 'store',
   initial: { value: '', version: 0 },
   step,

@@ -10,13 +10,13 @@ import {
   type Transacted,
   type TransactionsInput,
   type TransactionsOutput,
-  type Versioned,
+  type VersionedValue,
 } from './operations.ts';
 import { shownKey } from '../shown-key.ts';
 
-const NEVER_WRITTEN: Versioned = { value: '', version: 0 };
+const NEVER_WRITTEN: VersionedValue = { value: '', version: 0 };
 
-function entryOf(state: Entries, key: string): Versioned {
+function entryOf(state: Entries, key: string): VersionedValue {
   return state.get(key) ?? NEVER_WRITTEN;
 }
 

@@ -1,4 +1,4 @@
-import type { Operation, Unwritten } from '../model.ts';
+import type { Operation, UnwrittenValue } from '../model.ts';
 import type { Scalar } from './format.ts';
 import type {
   KvInput,
@@ -30,7 +30,7 @@ export function unwrittenInRegister(
   operations: readonly OnRegister[],
   { input, output }: OnRegister,
   initial: Scalar,
-): Unwritten | undefined {
+): UnwrittenValue | undefined {
   const read = typeof output === 'object' ? output.value : undefined;
   const value = input.op === 'cas' && output === true ? input.from : read;
   if (value === undefined || value === initial) return undefined;
@@ -42,7 +42,7 @@ export function unwrittenInKv(
   operations: readonly OnKv[],
   { input, output }: OnKv,
   initial: string,
-): Unwritten | undefined {
+): UnwrittenValue | undefined {
   const value = input.op === 'cas' && output === true ? input.from : output;
   if (typeof value !== 'string' || value === initial) return undefined;
   const mayWrite = (one: OnKv): boolean =>
@@ -54,7 +54,7 @@ export function unwrittenInKv(
 export function unwrittenInVersioned(
   operations: readonly OnVersioned[],
   { output }: OnVersioned,
-): Unwritten | undefined {
+): UnwrittenValue | undefined {
   if (typeof output !== 'object' || output.value === '') return undefined;
   return operations.some((one) => mayStore(one, output.value))
     ? undefined
@@ -62,7 +62,10 @@ export function unwrittenInVersioned(
 }
 
 /** Finds a value that was dequeued, but never enqueued. */
-export function unwrittenInQueue(operations: readonly OnQueue[], { output }: OnQueue): Unwritten | undefined {
+export function unwrittenInQueue(
+  operations: readonly OnQueue[],
+  { output }: OnQueue,
+): UnwrittenValue | undefined {
   if (typeof output !== 'object') return undefined;
   const isAdded = operations.some(({ input }) => input.op === 'enqueue' && input.value === output.value);
   return isAdded ? undefined : { value: output.value };
@@ -72,7 +75,7 @@ export function unwrittenInQueue(operations: readonly OnQueue[], { output }: OnQ
 export function unwrittenInSet(
   operations: readonly OnSet[],
   { input, output }: OnSet,
-): Unwritten | undefined {
+): UnwrittenValue | undefined {
   if (input.op !== 'contains' || output !== true) return undefined;
   return operations.some((one) => one.input.op === 'add') ? undefined : { value: input.element };
 }

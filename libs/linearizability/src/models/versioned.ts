@@ -11,14 +11,14 @@ import {
 } from './format.ts';
 import type { Sentence } from '@lockstep/sentences';
 import { describeGet } from './store.ts';
-import type { Versioned, VersionedInput, VersionedOutput } from './operations.ts';
+import type { VersionedValue, VersionedInput, VersionedOutput } from './operations.ts';
 import { unwrittenInVersioned } from './unwritten.ts';
 
 function step(
-  state: Versioned,
+  state: VersionedValue,
   input: VersionedInput,
   output: VersionedOutput | undefined,
-): Versioned | undefined {
+): VersionedValue | undefined {
   if (input.op === 'get') {
     if (output === undefined) return state;
     return typeof output === 'object' && output.value === state.value && output.version === state.version
@@ -39,7 +39,7 @@ function describe(input: VersionedInput, output: VersionedOutput | undefined): s
 }
 
 /** A key/value store whose puts are conditional on the version that they replace. */
-export const versionedKv: Model<Versioned, VersionedInput, VersionedOutput> = {
+export const versionedKv: Model<VersionedValue, VersionedInput, VersionedOutput> = {
   name: 'versioned-kv',
   initial: { value: '', version: 0 },
   step,
@@ -73,7 +73,7 @@ function decode({
   }
 }
 
-function isVersioned(value: unknown): value is Versioned {
+function isVersioned(value: unknown): value is VersionedValue {
   return (
     hasShape(value, ['value', 'version']) &&
     typeof value.value === 'string' &&
@@ -82,7 +82,7 @@ function isVersioned(value: unknown): value is Versioned {
 }
 
 /** The file format for {@link versionedKv}. */
-export const versionedKvFormat: Format<Versioned, VersionedInput, VersionedOutput> = {
+export const versionedKvFormat: Format<VersionedValue, VersionedInput, VersionedOutput> = {
   model: versionedKv,
   decode,
 };

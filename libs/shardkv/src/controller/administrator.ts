@@ -13,7 +13,7 @@ import type { NotLeader } from '@lockstep/rsm';
 import { pause } from '../back-off.ts';
 import { SequenceWindow } from '../sequence-window.ts';
 import type { Change } from './configurations.ts';
-import type { Changed, ConfigurationReply, ControllerRpc } from './messages.ts';
+import type { ChangeResult, ConfigurationReply, ControllerRpc } from './messages.ts';
 
 /** Creates a client of the controller. */
 export const createAdministrator: ShardAdministratorFactory = (host, controllers) =>
@@ -54,7 +54,7 @@ class Administrator implements ShardAdministrator {
     const sequence = await this.#numbers.take();
     const { firstOutstanding: settledBelow } = this.#numbers;
     const command = { administrator: this.#name, sequence, settledBelow, change };
-    const reply = await this.#ask<Changed>((server, options) => server.change(command, options));
+    const reply = await this.#ask<ChangeResult>((server, options) => server.change(command, options));
     this.#numbers.settle(sequence);
     if (reply.kind === 'settled')
       throw new Error(`the controller took a pending ${change.op} for a late duplicate`);

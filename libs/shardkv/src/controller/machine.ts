@@ -3,7 +3,7 @@ import type { StateMachine } from '@lockstep/rsm';
 import { Sessions } from '../sessions.ts';
 import type { StoredSessions } from '../sessions.ts';
 import { changed, NO_CONFIGURATION } from './configurations.ts';
-import type { ChangeInSession, Changed } from './messages.ts';
+import type { ChangeInSession, ChangeResult } from './messages.ts';
 
 /** The state machine's state as plain data. */
 interface Saved {
@@ -15,11 +15,11 @@ interface Saved {
  * The history of all configurations. Configurations are immutable, and one server's history is always a prefix of
  * another's. So all servers that have a configuration return the same one.
  */
-export class ControllerMachine implements StateMachine<ChangeInSession, Changed> {
+export class ControllerMachine implements StateMachine<ChangeInSession, ChangeResult> {
   #configurations: ShardConfiguration[] = [NO_CONFIGURATION];
   readonly #sessions = new Sessions<number>();
 
-  apply({ administrator, sequence, settledBelow, change }: ChangeInSession): Changed {
+  apply({ administrator, sequence, settledBelow, change }: ChangeInSession): ChangeResult {
     this.#sessions.touch(administrator, settledBelow);
     const known = this.look(administrator, sequence);
     if (known !== undefined) return known;
@@ -30,7 +30,7 @@ export class ControllerMachine implements StateMachine<ChangeInSession, Changed>
   }
 
   /** Returns the outcome of a change, or `undefined` if it hasn't been applied yet. */
-  look(administrator: string, sequence: number): Changed | undefined {
+  look(administrator: string, sequence: number): ChangeResult | undefined {
     const known = this.#sessions.look(administrator, sequence);
     if (known.kind === 'new') return undefined;
     return known.kind === 'settled' ? known : { kind: 'changed', number: known.result };

@@ -13,11 +13,13 @@ export interface ChangeInSession {
 }
 
 /** The number of the configuration that a change created, or `settled` if the request is a late duplicate. */
-export type Changed = { readonly kind: 'changed'; readonly number: number } | { readonly kind: 'settled' };
+export type ChangeResult =
+  | { readonly kind: 'changed'; readonly number: number }
+  | { readonly kind: 'settled' };
 
 /** The RPCs that the controller's servers handle. */
 export interface ControllerRpc {
-  change(command: ChangeInSession): Promise<Changed | NotLeader>;
+  change(command: ChangeInSession): Promise<ChangeResult | NotLeader>;
   /** A linearizable read. */
   query(args: { readonly number?: number }): Promise<ConfigurationReply | NotLeader>;
   /** Returns the next few configurations after number `after`, if this server has them. */

@@ -2,12 +2,12 @@ import type { Host, NodeId, ShardConfiguration, ShardControllerFactory } from '@
 import { notLeader, ReplicatedStateMachine, SingleFlight } from '@lockstep/rsm';
 import type { NotLeader } from '@lockstep/rsm';
 import { ControllerMachine } from './machine.ts';
-import type { ChangeInSession, Changed, ConfigurationReply, ControllerRpc } from './messages.ts';
+import type { ChangeInSession, ChangeResult, ConfigurationReply, ControllerRpc } from './messages.ts';
 
 /** The maximum number of configurations in one reply to a group. */
 const FOLLOWING = 20;
 
-type Rsm = ReplicatedStateMachine<ChangeInSession, Changed>;
+type Rsm = ReplicatedStateMachine<ChangeInSession, ChangeResult>;
 
 /** Creates one server of the shard controller. */
 export const createController: ShardControllerFactory = async (host, _peers, { raft }, options) => {
@@ -25,7 +25,7 @@ class ControllerService implements ControllerRpc {
   readonly #machine: ControllerMachine;
   readonly #rsm: Rsm;
   /** The changes in progress on this server. A duplicate waits for the original instead of adding a log entry. */
-  readonly #changes = new SingleFlight<Changed | NotLeader>();
+  readonly #changes = new SingleFlight<ChangeResult | NotLeader>();
 
   constructor(host: Host, machine: ControllerMachine, rsm: Rsm) {
     this.#self = host.id;
@@ -33,7 +33,7 @@ class ControllerService implements ControllerRpc {
     this.#rsm = rsm;
   }
 
-  change(command: ChangeInSession): Promise<Changed | NotLeader> {
+  change(command: ChangeInSession): Promise<ChangeResult | NotLeader> {
     const { administrator, sequence } = command;
     const known = this.#machine.look(administrator, sequence);
     if (known !== undefined) return Promise.resolve(known);

@@ -2,10 +2,10 @@ import type { KvEntry, ShardConfiguration } from '@lockstep/api';
 import type { NotLeader, Sweep, Write, WriteResult } from '@lockstep/rsm';
 import type {
   Begun,
-  FateReply,
+  AttemptStatusReply,
   PrepareArgs,
   SettleArgs,
-  Told,
+  DecisionAcks,
   TransactInSession,
   Transacted,
   TransactionCommand,
@@ -13,10 +13,10 @@ import type {
   Votes,
 } from '../transactions/messages.ts';
 import type { Arrival, InstallResult } from './ownership.ts';
-import type { OperationId, Refusal, Settled } from './operation.ts';
+import type { OperationId, Refusal, LateDuplicate } from './operation.ts';
 
 /** An entry in a group's log. */
-export type Command = WriteInSession | TransactionCommand | Configure | Install | HandedOver;
+export type Command = WriteInSession | TransactionCommand | Configure | Install | HandoverComplete;
 
 /** A write, with the session information needed to execute it only once. */
 export interface WriteInSession extends OperationId {
@@ -39,7 +39,7 @@ export interface Install {
 }
 
 /** A shard's new owner has stored it durably. */
-export interface HandedOver {
+export interface HandoverComplete {
   readonly kind: 'handed-over';
   readonly shard: number;
   /** The ownership epoch that the handover started. */
@@ -47,13 +47,20 @@ export interface HandedOver {
 }
 
 /** The outcome of a write. */
-export type Written = { readonly kind: 'written'; readonly version: WriteResult } | Settled | Refusal;
+export type Written = { readonly kind: 'written'; readonly version: WriteResult } | LateDuplicate | Refusal;
 
 /** The outcome of a read. */
 export type Read = { readonly kind: 'entry'; readonly entry: KvEntry } | Refusal;
 
 /** The outcome of a command. */
-export type Outcome = Written | Transacted | Begun | Votes | Told | InstallReply | { readonly kind: 'noted' };
+export type Outcome =
+  | Written
+  | Transacted
+  | Begun
+  | Votes
+  | DecisionAcks
+  | InstallReply
+  | { readonly kind: 'noted' };
 
 /** A group's reply when it is offered a shard. */
 export interface InstallReply {
@@ -69,9 +76,9 @@ export interface GroupRpc {
   /** A coordinator asks for votes. */
   prepare(args: PrepareArgs): Promise<Votes | NotLeader>;
   /** A coordinator announces its decision. */
-  settle(args: SettleArgs): Promise<Told | NotLeader>;
+  settle(args: SettleArgs): Promise<DecisionAcks | NotLeader>;
   /** Called by a prepared shard to ask for a decision that it hasn't received. */
-  fate(id: TransactionId): Promise<FateReply | Refusal | NotLeader>;
+  fate(id: TransactionId): Promise<AttemptStatusReply | Refusal | NotLeader>;
   /** Asks whether the group wants a shard. That is cheaper than sending the shard and having it rejected. */
   announce(args: Omit<Arrival, 'contents'>): Promise<InstallReply | NotLeader>;
   /** Hands over a shard. A reply of `wanted` or `known` means that the group has stored it durably. */

@@ -7,7 +7,7 @@ export interface OperationId {
 }
 
 /** The request is a late duplicate, and its clerk already has the result. */
-export interface Settled {
+export interface LateDuplicate {
   readonly kind: 'settled';
 }
 

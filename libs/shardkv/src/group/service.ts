@@ -2,12 +2,12 @@ import { shardOf } from '@lockstep/api';
 import { SingleFlight } from '@lockstep/rsm';
 import type { NotLeader } from '@lockstep/rsm';
 import type {
-  FateReply,
+  AttemptStatusReply,
   Prepare,
   PrepareArgs,
   Settle,
   SettleArgs,
-  Told,
+  DecisionAcks,
   TransactInSession,
   Transacted,
   TransactionId,
@@ -103,15 +103,15 @@ export class GroupService implements GroupRpc {
     return work as Promise<Votes | NotLeader>;
   }
 
-  settle(args: SettleArgs): Promise<Told | NotLeader> {
+  settle(args: SettleArgs): Promise<DecisionAcks | NotLeader> {
     const command: Settle = { kind: 'settle', ...args };
     const work = this.#inProgress.run(`settle.${nameOf(args.id)}:${args.shards.join('.')}`, () =>
       this.#submit(command),
     );
-    return work as Promise<Told | NotLeader>;
+    return work as Promise<DecisionAcks | NotLeader>;
   }
 
-  async fate(id: TransactionId): Promise<FateReply | Refusal | NotLeader> {
+  async fate(id: TransactionId): Promise<AttemptStatusReply | Refusal | NotLeader> {
     const { machine } = this.#replica;
     return (await this.#replica.read(() => machine.transactions.fate(id))) ?? this.#replica.notLeader();
   }

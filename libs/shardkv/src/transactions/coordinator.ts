@@ -1,13 +1,13 @@
-import type { Fate, TransactInSession } from './messages.ts';
+import type { AttemptStatus, TransactInSession } from './messages.ts';
 
 /** An attempt whose shards are being prepared. */
-export interface Undecided {
+export interface UndecidedAttempt {
   readonly number: number;
   readonly request: TransactInSession;
 }
 
 /** A committed attempt that some shards haven't been notified of yet. */
-export interface Applied {
+export interface CommittedAttempt {
   readonly number: number;
   readonly shards: readonly number[];
 }
@@ -15,8 +15,8 @@ export interface Applied {
 /** A coordinator as plain data. */
 export interface StoredCoordinator {
   readonly begun: number;
-  readonly undecided: readonly Undecided[];
-  readonly applied: readonly Applied[];
+  readonly undecided: readonly UndecidedAttempt[];
+  readonly applied: readonly CommittedAttempt[];
 }
 
 /**
@@ -29,8 +29,8 @@ export interface StoredCoordinator {
 export class Coordinator {
   /** The number of the most recent attempt. */
   #begun = 0;
-  readonly #undecided = new Map<number, Undecided>();
-  readonly #applied = new Map<number, Applied>();
+  readonly #undecided = new Map<number, UndecidedAttempt>();
+  readonly #applied = new Map<number, CommittedAttempt>();
 
   begin(request: TransactInSession): number {
     const number = ++this.#begun;
@@ -38,15 +38,15 @@ export class Coordinator {
     return number;
   }
 
-  get undecided(): readonly Undecided[] {
+  get undecided(): readonly UndecidedAttempt[] {
     return [...this.#undecided.values()];
   }
 
-  get applied(): readonly Applied[] {
+  get applied(): readonly CommittedAttempt[] {
     return [...this.#applied.values()];
   }
 
-  undecidedAt(number: number): Undecided | undefined {
+  undecidedAt(number: number): UndecidedAttempt | undefined {
     return this.#undecided.get(number);
   }
 
@@ -59,7 +59,7 @@ export class Coordinator {
   }
 
   /** Records the decision to commit, and the shards that still have to be notified. */
-  apply(applied: Applied): void {
+  apply(applied: CommittedAttempt): void {
     this.#undecided.delete(applied.number);
     if (applied.shards.length > 0) this.#applied.set(applied.number, applied);
   }
@@ -70,7 +70,7 @@ export class Coordinator {
     this.#applied.delete(number);
   }
 
-  fate(number: number): Fate {
+  fate(number: number): AttemptStatus {
     if (this.#undecided.has(number)) return 'undecided';
     return this.#applied.has(number) ? 'applied' : 'released';
   }

@@ -6,11 +6,11 @@ import type { Shard } from '../group/shard.ts';
 import type {
   Begun,
   Conclude,
-  FateReply,
+  AttemptStatusReply,
   Part,
   Prepare,
   Settle,
-  Told,
+  DecisionAcks,
   TransactInSession,
   Transacted,
   TransactionId,
@@ -128,7 +128,7 @@ export class TransactionMachine {
   }
 
   /** Applies a decision, and returns the shards that got it. The coordinator has to find the others elsewhere. */
-  settle({ id, open, shards, isApplied }: Settle): Told {
+  settle({ id, open, shards, isApplied }: Settle): DecisionAcks {
     const told: number[] = [];
     for (const number of shards) {
       const shard = this.#ownership.held(number);
@@ -144,7 +144,7 @@ export class TransactionMachine {
   }
 
   /** Returns an attempt's status. This is safe even for a frozen shard, because decisions never change. */
-  fate(id: TransactionId): FateReply | Refusal {
+  fate(id: TransactionId): AttemptStatusReply | Refusal {
     const coordinator = this.#ownership.present(id.shard)?.coordinator;
     if (coordinator === undefined) return this.#ownership.refusal(id.shard);
     return { kind: 'fate', fate: coordinator.fate(id.number), open: coordinator.open };

@@ -12,7 +12,7 @@
  */
 import type { KvEntry, ShardWrite, TransactionOutcome } from '@lockstep/api';
 import type { OperationId } from '../group/operation.ts';
-import type { Settled } from '../group/operation.ts';
+import type { LateDuplicate } from '../group/operation.ts';
 
 /**
  * Identifies one attempt at a transaction. The coordinator is a shard, not a group: it's the lowest-numbered shard in
@@ -102,7 +102,9 @@ export interface Finish {
 export type TransactionCommand = TransactInSession | Prepare | Conclude | Abandon | Settle | Finish;
 
 /** The final result of a transaction. */
-export type Transacted = { readonly kind: 'transacted'; readonly outcome: TransactionOutcome } | Settled;
+export type Transacted =
+  | { readonly kind: 'transacted'; readonly outcome: TransactionOutcome }
+  | LateDuplicate;
 
 /** An attempt has started, and the coordinator's group will finish it. */
 export interface Begun {
@@ -117,20 +119,20 @@ export interface Votes {
 }
 
 /** The shards that acknowledged the decision. */
-export interface Told {
+export interface DecisionAcks {
   readonly kind: 'told';
   readonly shards: readonly number[];
 }
 
 /** The status of an attempt, according to its coordinator. */
-export interface FateReply {
+export interface AttemptStatusReply {
   readonly kind: 'fate';
-  readonly fate: Fate;
+  readonly fate: AttemptStatus;
   readonly open: readonly number[];
 }
 
 /** An attempt's status. `released` means that participants drop their locks and write nothing. */
-export type Fate = 'undecided' | 'applied' | 'released';
+export type AttemptStatus = 'undecided' | 'applied' | 'released';
 
 /** The arguments of requests between groups. */
 export type PrepareArgs = Omit<Prepare, 'kind'>;

@@ -4,14 +4,14 @@ import type { GroupRpc, Outcome } from '../group/messages.ts';
 import type { Replica } from '../group/replica.ts';
 import { GroupClients } from '../group-clients.ts';
 import { backOff, pause } from '../back-off.ts';
-import type { Applied, Undecided } from './coordinator.ts';
+import type { CommittedAttempt, UndecidedAttempt } from './coordinator.ts';
 import type {
   Abandon,
   Conclude,
-  FateReply,
+  AttemptStatusReply,
   Part,
   Settle,
-  Told,
+  DecisionAcks,
   TransactionId,
   Vote,
   Votes,
@@ -81,7 +81,7 @@ export class TransactionRecovery {
   // The coordinator's side.
 
   /** Collects votes until all shards are prepared, one refuses, or time runs out. Then decides. */
-  async #coordinate(id: TransactionId, { number, request }: Undecided): Promise<void> {
+  async #coordinate(id: TransactionId, { number, request }: UndecidedAttempt): Promise<void> {
     const { host, machine } = this.#replica;
     const parts = partsOf(request.reads, request.writes, request);
     const votes = new Map<Part, Vote>();
@@ -147,7 +147,7 @@ export class TransactionRecovery {
   }
 
   /** Resends a commit until all shards have acknowledged it. Only then may the coordinator forget it. */
-  async #announceCommit(id: TransactionId, { number, shards }: Applied): Promise<void> {
+  async #announceCommit(id: TransactionId, { number, shards }: CommittedAttempt): Promise<void> {
     const missing = new Set(shards);
     for (let failures = 0; missing.size > 0; failures++) {
       for (const shard of await this.#settle(id, true, [...missing])) missing.delete(shard);
@@ -168,10 +168,10 @@ export class TransactionRecovery {
     if (open === undefined) return [];
     const telling = this.#byOwner(shards.map((shard) => ({ shard }))).map(async ([client, told]) => {
       const args = { id, open, isApplied, shards: told.map(({ shard }) => shard) };
-      const reply = await this.#ask<Told>(
+      const reply = await this.#ask<DecisionAcks>(
         client,
         (server, options) => server.settle(args, options),
-        async () => (await this.#submit({ kind: 'settle', ...args })) as Told | undefined,
+        async () => (await this.#submit({ kind: 'settle', ...args })) as DecisionAcks | undefined,
         undefined,
         // Aborts aren't rate-limited, because each is sent only once and is triggered by a client's request.
         isApplied ? told[0]?.shard : undefined,
@@ -206,7 +206,7 @@ export class TransactionRecovery {
     const [owner] = this.#byOwner([{ shard: id.shard }]);
     if (owner === undefined) return;
     const [client] = owner;
-    const reply = await this.#ask<FateReply | Refusal>(
+    const reply = await this.#ask<AttemptStatusReply | Refusal>(
       client,
       (server, options) => server.fate(id, options),
       () => this.#replica.read(() => machine.transactions.fate(id)),

@@ -10,7 +10,7 @@ import { bundleOf } from './program-cache.ts';
 import type { BuildOutcome, Bundle } from './build-request.ts';
 import type { LabInfo } from '../lab-info.ts';
 import { BUILD_PROGRAM } from './programs.ts';
-import { keepNote, readNote } from '../cache.ts';
+import { writeCachedJson, readCachedJson } from '../cache.ts';
 import { IS_CHECKOUT, PREBUILT_FOLDER } from '../repo.ts';
 
 /** See {@link buildFolder}. */
@@ -128,11 +128,11 @@ async function bundleReference(
     basename(program),
   ];
   const note = `reference-${digest(parts.join('\n')).slice(0, 16)}`;
-  const known = readNote(note, (data) => data as Bundle);
+  const known = readCachedJson(note, (data) => data as Bundle);
   if (known !== undefined) return { ok: true, bundle: { ...known, isReference: true } };
   const outcome = await bundleSources(sources, entry, options);
   if (!outcome.ok) return outcome;
-  keepNote(note, outcome.bundle);
+  writeCachedJson(note, outcome.bundle);
   return { ok: true, bundle: { ...outcome.bundle, isReference: true } };
 }
 

@@ -2,7 +2,7 @@
 import { ChildKeeper } from '../process/child-keeper.ts';
 import type { ChildOptions } from '../process/child-process.ts';
 import { RESERVED_MB } from '../process/node-flags.ts';
-import { WaitingChildren } from '../process/waiting-children.ts';
+import { WaitingChildren } from '../process/idle-children.ts';
 import { dependencyFolder } from '../repo.ts';
 import { bundlerNeeds } from './bundler-needs.ts';
 import { bundleOf } from './program-cache.ts';

@@ -4,8 +4,8 @@ import { pathToFileURL } from 'node:url';
 import * as z from 'zod';
 import { BUILD_CPU_SECONDS, builderOptions, BUNDLER, idleBuilders } from './builders.ts';
 import { ChildKeeper } from '../process/child-keeper.ts';
-import type { ChildEnd } from '../process/child-process.ts';
-import { WaitingChildren } from '../process/waiting-children.ts';
+import type { ChildExit } from '../process/child-process.ts';
+import { WaitingChildren } from '../process/idle-children.ts';
 import {
   API_GLOBAL,
   EXPORTS_NAME,
@@ -127,7 +127,7 @@ async function askBuilder(
   request: string,
   wallMs: number,
   children: WaitingChildren,
-): Promise<[Reply | undefined, ChildEnd]> {
+): Promise<[Reply | undefined, ChildExit]> {
   let reply: Reply | undefined;
   const options = await builderOptions();
   const keeper = new ChildKeeper(undefined, children);
@@ -180,7 +180,7 @@ function describeOtherFiles(paths: readonly string[], entry: string): string {
   return `it holds ${shown === '' ? 'no TypeScript file' : shown}`;
 }
 
-function died(end: ChildEnd): BuildOutcome {
+function died(end: ChildExit): BuildOutcome {
   if (end.killed === 'wall-time' || end.signal === 'SIGXCPU') {
     const message = `Bundling took more than ${BUILD_CPU_SECONDS} s. Ordinary code doesn't take that long.`;
     return { ok: false, code: 'build-timeout', message };

@@ -39,7 +39,7 @@ export function writeOutputFolder(path: string, files: readonly (readonly [strin
 }
 
 /** Writes the index for a finished output, and removes outdated outputs. */
-export function keepOutput(root: string, indexFile: string, { inputs, output, began }: Made): void {
+export function cacheOutput(root: string, indexFile: string, { inputs, output, began }: Made): void {
   const described = describeInputs(root, inputs, began);
   if (described === undefined) return;
   writeWhole(indexFile, JSON.stringify({ ...described, output }), { isScratch: true });

@@ -13,7 +13,7 @@ import {
 } from '../repo.ts';
 import { TIMERS, TIMERS_IN_TEST } from '../solution/modules/remedies.ts';
 import { literalImports } from './entry-file.ts';
-import { keepOutput, renewIndex } from './keep-output.ts';
+import { cacheOutput, renewIndex } from './keep-output.ts';
 import { digest, keptOutput, readIndex } from './kept-output.mjs';
 import { noticesComment, noticesOf } from './notices.ts';
 
@@ -50,7 +50,7 @@ export async function bundleOf(program: Program): Promise<string> {
 }
 
 /** A bundle and the paths of its source files. */
-export interface Built {
+export interface BuiltProgram {
   readonly code: string;
   readonly inputs: readonly string[];
 }
@@ -60,7 +60,7 @@ export interface Built {
  *
  * @param name must cover everything that affects the bundle, except for the sources.
  */
-export async function cachedBuild(name: string, make: () => Promise<Built>): Promise<string> {
+export async function cachedBuild(name: string, make: () => Promise<BuiltProgram>): Promise<string> {
   const folder = cacheFolderHere();
   const indexFile = join(folder, `${name}.json`);
   const known = keptOutput(REPO_ROOT, indexFile);
@@ -71,7 +71,7 @@ export async function cachedBuild(name: string, make: () => Promise<Built>): Pro
   const output = `${name}-${digest(code).slice(0, 16)}.cjs`;
   const path = join(folder, output);
   if (!existsSync(path)) writeWhole(path, code, { isScratch: true });
-  keepOutput(REPO_ROOT, indexFile, { inputs, output, began });
+  cacheOutput(REPO_ROOT, indexFile, { inputs, output, began });
   return path;
 }
 
@@ -86,7 +86,7 @@ export function bundlerVersion(): string {
   return version;
 }
 
-async function build(program: Program): Promise<Built> {
+async function build(program: Program): Promise<BuiltProgram> {
   const esbuild = await import('esbuild');
   const mapped = {
     sourcemap: 'external',

@@ -12,7 +12,7 @@ export const BUILD_PROGRAM: Program = {
 };
 
 /** A lab's id and folder. */
-export type LabPlace = Pick<LabInfo, 'id' | 'folder'>;
+export type LabLocation = Pick<LabInfo, 'id' | 'folder'>;
 
 /**
  * The run child for one lab. It hardens the process first, then loads the simulator, the lab and any extra suites.
@@ -30,11 +30,11 @@ export function labProgram(
 }
 
 /** One run child for several labs, so that it's already warm for the second lab. */
-export function labsProgram(labs: readonly LabPlace[]): Program {
+export function labsProgram(labs: readonly LabLocation[]): Program {
   return program(labs, []);
 }
 
-function program(labs: readonly LabPlace[], suites: readonly string[], language?: string): Program {
+function program(labs: readonly LabLocation[], suites: readonly string[], language?: string): Program {
   const names = labs.map((_, index) => `lab${index}`);
   const further = suites.map(importOf);
   const exported = further.map(({ parts }) => parts).join(', ');

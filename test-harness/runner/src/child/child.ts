@@ -28,7 +28,7 @@ import { ResultChannel } from './result-channel.ts';
 import { printTestsTo } from './test-console.ts';
 import { testFrames } from './test-frames.ts';
 import { Watchdog, type Watch } from './watchdog.ts';
-import type { AskedRun } from '../protocol/job.ts';
+import type { RequestedRun } from '../protocol/job.ts';
 import type { CodeRequest, DescribeRequest, RunRequest } from '../protocol/wire.ts';
 
 /** See start-program.cjs. */
@@ -225,7 +225,10 @@ async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Pr
   channel.send({ kind: 'end' });
 }
 
-function repeatSender({ test, seed }: AskedRun, channel: ResultChannel): NonNullable<RunOptions['onRepeat']> {
+function repeatSender(
+  { test, seed }: RequestedRun,
+  channel: ResultChannel,
+): NonNullable<RunOptions['onRepeat']> {
   const beganMs = channel.cpuMs();
   return (what, { subject, isAdvice }) => {
     const told = { message: cut(String(what)), phrase: cutPhrase(what), subject: cut(subject) };

@@ -1,5 +1,5 @@
 /** The process functions that the child still needs. */
-export interface Privileged {
+export interface PrivilegedFunctions {
   readonly exit: (code: number) => never;
   readonly hrtime: () => bigint;
 }
@@ -42,7 +42,7 @@ const GLOBALS = [
  * Removes the capabilities that the child no longer needs. Untrusted code shouldn't be able to reach `process` at
  * all, so this is a second line of defence.
  */
-export function dropPrivileges(): Privileged {
+export function dropPrivileges(): PrivilegedFunctions {
   const exit = process.exit.bind(process);
   const hrtime = process.hrtime.bigint.bind(process.hrtime);
   for (const name of PROCESS_MEMBERS) remove(process, name);

@@ -1,17 +1,17 @@
 import { writeSync } from 'node:fs';
-import type { Privileged } from './drop-privileges.ts';
+import type { PrivilegedFunctions } from './drop-privileges.ts';
 import { cpuMs } from './cpu-clock.ts';
-import { BEAT_MS } from '../protocol/wire.ts';
+import { HEARTBEAT_MS } from '../protocol/wire.ts';
 import type { ChildMessage } from '../protocol/wire.ts';
 
 /** The child's only output: lines of JSON on file descriptor 3. */
 export class ResultChannel {
   readonly #token: string;
-  readonly #privileged: Privileged;
+  readonly #privileged: PrivilegedFunctions;
   readonly #beganCpuMs = cpuMs();
   #lastMs = 0;
 
-  constructor(token: string, privileged: Privileged) {
+  constructor(token: string, privileged: PrivilegedFunctions) {
     this.#token = token;
     this.#privileged = privileged;
   }
@@ -24,7 +24,7 @@ export class ResultChannel {
 
   /** Sends a heartbeat if nothing was sent for a while. */
   beat(): void {
-    if (this.nowMs() - this.#lastMs > BEAT_MS) this.send({ kind: 'beat', cpuMs: this.cpuMs() });
+    if (this.nowMs() - this.#lastMs > HEARTBEAT_MS) this.send({ kind: 'beat', cpuMs: this.cpuMs() });
   }
 
   /** Returns the CPU time since the request arrived, in ms. */

@@ -1,17 +1,17 @@
 import { Child } from './child-process.ts';
-import type { ChildEnd, ChildOptions, Question } from './child-process.ts';
-import { osWalls } from './os-walls.ts';
-import { WaitingChildren } from './waiting-children.ts';
-import type { Kept } from './waiting-children.ts';
+import type { ChildExit, ChildOptions, ChildRequest } from './child-process.ts';
+import { sandboxLayers } from './sandbox-layers.ts';
+import { WaitingChildren } from './idle-children.ts';
+import type { IdleChild } from './idle-children.ts';
 
 /** Code from earlier jobs builds up in a child's heap, and some of it is never freed. */
 const MAX_REQUESTS = 200;
 
 /** The result for a child that answered and is still running. */
-const DONE: ChildEnd = { exitCode: 0, signal: null, errorText: '' };
+const DONE: ChildExit = { exitCode: 0, signal: null, errorText: '' };
 
 /** A request whose input is built lazily, while the child is starting. */
-export type KeptQuestion = Omit<Question, 'input'> & { readonly input: () => string };
+export type LazyChildRequest = Omit<ChildRequest, 'input'> & { readonly input: () => string };
 
 /** A lab's child uses about 100 MB. Shared children never outlive this process. */
 const MAX_SHARED = 4;
@@ -36,7 +36,7 @@ export function shareChildren(): () => void {
 export class ChildKeeper {
   readonly #maxQuestions: number;
   readonly #waiting: WaitingChildren | undefined;
-  #kept: Kept | undefined;
+  #kept: IdleChild | undefined;
   #questions = 0;
   #isAsking = false;
 
@@ -57,13 +57,13 @@ export class ChildKeeper {
   /**
    * Sends a request to the current child, or to a new one if the options differ. Resolves with how the child ended.
    */
-  async ask(options: ChildOptions, question: KeptQuestion): Promise<ChildEnd> {
+  async ask(options: ChildOptions, question: LazyChildRequest): Promise<ChildExit> {
     if (question.signal?.aborted === true) return { ...DONE, exitCode: null, killed: 'aborted' };
     const kept = await this.#ready(options);
     kept.questions++;
     this.#questions++;
     this.#isAsking = true;
-    let end: ChildEnd | undefined;
+    let end: ChildExit | undefined;
     try {
       end = await kept.child.ask({ ...question, input: question.input() });
     } catch (error) {
@@ -82,8 +82,8 @@ export class ChildKeeper {
     await this.#ready(options);
   }
 
-  async #ready(options: ChildOptions): Promise<Kept> {
-    const key = JSON.stringify([options, osWalls()]);
+  async #ready(options: ChildOptions): Promise<IdleChild> {
+    const key = JSON.stringify([options, sandboxLayers()]);
     if (this.#kept?.options !== key) await this.close();
     this.#kept ??= this.#waiting?.take(key);
     return (this.#kept ??= { child: await Child.start(options), options: key, questions: 0 });

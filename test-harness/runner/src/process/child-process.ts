@@ -4,8 +4,8 @@ import { constants } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Socket } from 'node:net';
 import type { Readable } from 'node:stream';
-import { recheckSandbox, osWalls, sandboxed } from './os-walls.ts';
-import type { OsWall } from './os-walls.ts';
+import { recheckSandbox, sandboxLayers, sandboxed } from './sandbox-layers.ts';
+import type { SandboxLayer } from './sandbox-layers.ts';
 import { systemOf } from './system.ts';
 import { TimeLimit, usageOfGroup } from './time-limit.ts';
 
@@ -34,7 +34,7 @@ export interface ChildOptions {
 }
 
 /** A request to a child, with time limits for the answer. */
-export interface Question {
+export interface ChildRequest {
   /** Written to the child's standard input as one line. */
   readonly input: string;
   /**
@@ -52,7 +52,7 @@ export interface Question {
 export type KillReason = 'wall-time' | 'silence' | 'flood' | 'aborted';
 
 /** How a child ended. */
-export interface ChildEnd {
+export interface ChildExit {
   readonly exitCode: number | null;
   readonly signal: string | null;
   readonly killed?: KillReason;
@@ -76,13 +76,13 @@ let watchesExit = false;
  */
 export class Child {
   readonly #process: ChildProcess;
-  readonly #ended: Promise<ChildEnd>;
+  readonly #ended: Promise<ChildExit>;
   #killed: KillReason | undefined;
   #hasOutput = false;
   /** Receives the lines of the current answer. */
   #onLine: (line: string) => void = () => undefined;
 
-  private constructor(process: ChildProcess, options: ChildOptions, walls: readonly OsWall[]) {
+  private constructor(process: ChildProcess, options: ChildOptions, walls: readonly SandboxLayer[]) {
     this.#process = process;
     const errorText = collectErrors(process, options.isDebugged === true);
     readLines(process.stdio[3] as Readable, options.maxLineBytes, {
@@ -97,7 +97,7 @@ export class Child {
 
   /** Starts a child in the sandbox that this machine supports. Rejects if the process can't be started. */
   static async start(options: ChildOptions): Promise<Child> {
-    const walls = osWalls().filter((wall) => options.isDebugged !== true || wall === 'limits');
+    const walls = sandboxLayers().filter((wall) => options.isDebugged !== true || wall === 'limits');
     return new Child(await start(options, walls), options, walls);
   }
 
@@ -105,7 +105,7 @@ export class Child {
    * Resolves when the answer is complete or the child has ended. The result is `undefined` if it's still running. If
    * `onLine` throws, this kills the child and rejects.
    */
-  async ask({ input, onLine, wallMs, silenceMs, signal }: Question): Promise<ChildEnd | undefined> {
+  async ask({ input, onLine, wallMs, silenceMs, signal }: ChildRequest): Promise<ChildExit | undefined> {
     const abort = (): void => this.#kill('aborted');
     signal?.addEventListener('abort', abort, { once: true });
     if (signal?.aborted === true) abort();
@@ -155,14 +155,14 @@ export class Child {
   }
 
   /** Closes the child's input, and resolves when it has exited. */
-  end(): Promise<ChildEnd> {
+  end(): Promise<ChildExit> {
     this.#hold(true);
     this.#process.stdin?.end();
     return this.#ended;
   }
 
   /** Kills the child, and resolves when it has exited. */
-  stop(): Promise<ChildEnd> {
+  stop(): Promise<ChildExit> {
     // Otherwise Node may exit while a caller waits for an idle child to end.
     this.#hold(true);
     this.#killed ??= 'aborted';
@@ -175,7 +175,7 @@ export class Child {
     killGroup(this.#process);
   }
 
-  async #untilEnded(errorText: () => string, walls: readonly OsWall[]): Promise<ChildEnd> {
+  async #untilEnded(errorText: () => string, walls: readonly SandboxLayer[]): Promise<ChildExit> {
     try {
       const [exitCode, signal] = readStatus(await ended(this.#process), walls);
       const killed = this.#killed;
@@ -189,8 +189,8 @@ export class Child {
 
 /** Starts a child, sends it one request, and waits for it to exit. */
 export async function runChild(
-  options: ChildOptions & Omit<Question, 'onLine'> & { readonly onLine: (line: string) => void },
-): Promise<ChildEnd> {
+  options: ChildOptions & Omit<ChildRequest, 'onLine'> & { readonly onLine: (line: string) => void },
+): Promise<ChildExit> {
   if (options.signal?.aborted === true)
     return { exitCode: null, signal: null, killed: 'aborted', errorText: '' };
   const child = await Child.start(options);
@@ -206,7 +206,7 @@ export async function runChild(
 /** A busy machine may briefly run out of processes or memory, so retry. */
 const START_DELAYS_MS = [0, 200, 1000, 5000];
 
-async function start(options: ChildOptions, walls: readonly OsWall[]): Promise<ChildProcess> {
+async function start(options: ChildOptions, walls: readonly SandboxLayer[]): Promise<ChildProcess> {
   let failure: unknown;
   for (const delayMs of START_DELAYS_MS) {
     if (delayMs > 0) await sleep(delayMs);
@@ -219,7 +219,7 @@ async function start(options: ChildOptions, walls: readonly OsWall[]): Promise<C
   throw failure;
 }
 
-async function tryStart(options: ChildOptions, walls: readonly OsWall[]): Promise<ChildProcess> {
+async function tryStart(options: ChildOptions, walls: readonly SandboxLayer[]): Promise<ChildProcess> {
   const { script, args: given = [], nodeFlags, reads = [], env = {}, dataMb, stackMb, cpuSeconds } = options;
   const needs = {
     script,
@@ -262,7 +262,7 @@ function ended(child: ChildProcess): Promise<Status> {
 }
 
 /** bwrap reports a signal as exit status 128 + n, like a shell. This converts that back to the signal. */
-function readStatus([exitCode, signal]: Status, walls: readonly OsWall[]): Status {
+function readStatus([exitCode, signal]: Status, walls: readonly SandboxLayer[]): Status {
   if (!walls.includes('bubblewrap') || exitCode === null || exitCode <= 128) return [exitCode, signal];
   const name = Object.entries(constants.signals).find(([, number]) => number === exitCode - 128)?.[0];
   return name === undefined ? [exitCode, signal] : [null, name];

@@ -33,7 +33,7 @@ export function lacksCompiled(program: string, { script }: ChildOptions): boolea
 }
 
 /** Saves compiled code that a child sent as Base64. */
-export function keepCompiled(program: string, data: string): void {
+export function cacheCompiled(program: string, data: string): void {
   writeCached(fileFor(program), Buffer.from(data, 'base64'));
 }
 

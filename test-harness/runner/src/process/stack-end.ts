@@ -1,5 +1,5 @@
-import type { ChildEnd } from './child-process.ts';
-import { osWalls, STACK_MB } from './os-walls.ts';
+import type { ChildExit } from './child-process.ts';
+import { sandboxLayers, STACK_MB } from './sandbox-layers.ts';
 
 /*
  * The maximum call depth varies between runs. Optimized code has smaller frames, and the timing of optimization
@@ -23,7 +23,7 @@ const ENGINE_LIMIT_KB = 900;
 
 /** Returns the requested mode, or `thrown` if this machine can't limit the stack. */
 export function stackEndHere(wanted: StackEnd): StackEnd {
-  return osWalls().includes('limits') ? wanted : 'thrown';
+  return sandboxLayers().includes('limits') ? wanted : 'thrown';
 }
 
 /** Returns the Node flag for a mode. `fatal` also needs a stack limit of {@link STACK_MB}. */
@@ -32,6 +32,6 @@ export function stackFlag(end: StackEnd): string {
 }
 
 /** Reports whether a process died of a stack overflow. Some sandbox layers report a signal as 128 + n. */
-export function diedOfStack({ signal, exitCode }: Pick<ChildEnd, 'signal' | 'exitCode'>): boolean {
+export function diedOfStack({ signal, exitCode }: Pick<ChildExit, 'signal' | 'exitCode'>): boolean {
   return signal === 'SIGSEGV' || (signal === null && exitCode === 128 + 11);
 }

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Overrun, StepBudget } from '../child/step-counter.ts';
-import type { AskedRun, RunRepeat } from './job.ts';
+import type { RequestedRun, RunRepeat } from './job.ts';
 import type { LineTable, PhraseOfText, TraceEvent } from '@lockstep/simulator/trace';
 import type { RunResult } from '@lockstep/simulator/suite';
 
@@ -34,7 +34,7 @@ export interface RunRequest {
   readonly references: Readonly<Record<string, CodeRequest>>;
   /** Asks the child to send its compiled code first. */
   readonly sendsCompiled: boolean;
-  readonly runs: readonly AskedRun[];
+  readonly runs: readonly RequestedRun[];
   /** Stops after the first failing run. */
   readonly untilFailure: boolean;
   /** See `Watch`. */
@@ -102,4 +102,4 @@ export type ChildMessage =
   | { readonly kind: 'end' };
 
 /** The interval between heartbeats during a run, in ms. */
-export const BEAT_MS = 1000;
+export const HEARTBEAT_MS = 1000;

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { ChildKeeper } from '../process/child-keeper.ts';
-import { keepCompiled, lacksCompiled } from '../process/compiled-program.ts';
-import type { ChildEnd, ChildOptions } from '../process/child-process.ts';
+import { cacheCompiled, lacksCompiled } from '../process/compiled-program.ts';
+import type { ChildExit, ChildOptions } from '../process/child-process.ts';
 import { bundleOf } from '../bundle/program-cache.ts';
 import type { Job, Row, RunRepeat } from '../protocol/job.ts';
 import { childOptions, DEFAULT_HEAP_MB, type ChildSettings } from './child-options.ts';
@@ -36,7 +36,7 @@ export interface Attempt {
   readonly isComplete: boolean;
   /** True if the child reported any progress. */
   readonly hasBegun: boolean;
-  readonly end: ChildEnd;
+  readonly end: ChildExit;
   /** The heap available to the code, not counting the extra space for a recording. */
   readonly heapMb: number;
   /** Errors thrown by the harness or the suite, by run. */
@@ -96,7 +96,7 @@ export async function attempt(
   // Accept compiled code only from a child that hasn't run untrusted code yet.
   const sendsCompiled = suites.length === 0 && keeper.isNew && lacksCompiled(script, child);
   const compiled = (data: string): void => {
-    if (sendsCompiled) keepCompiled(script, data);
+    if (sendsCompiled) cacheCompiled(script, data);
   };
   const reader = new MessageReader(job, runs, token, { onRow, onCpu, onRepeat, compiled });
   const code = await codeOf(job, isCounted && lab.dialect === undefined);

@@ -5,7 +5,7 @@ import { hasWildcard } from '../own-cache.mjs';
 import type { ChildOptions } from '../process/child-process.ts';
 import { startCompiled } from '../process/compiled-program.ts';
 import { permissionFlags, RESERVED_MB, WARM_UP_FLAG } from '../process/node-flags.ts';
-import { STACK_MB } from '../process/os-walls.ts';
+import { STACK_MB } from '../process/sandbox-layers.ts';
 import { stackEndHere, stackFlag } from '../process/stack-end.ts';
 import type { StackEnd } from '../process/stack-end.ts';
 import { cacheFolderHere } from '../repo.ts';

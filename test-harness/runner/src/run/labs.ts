@@ -4,7 +4,7 @@ import { basename, join, resolve } from 'node:path';
 import { childOptions } from './child-options.ts';
 import { readCourseTerms, withCourseTerms } from './course-terms.ts';
 import { bundleOf } from '../bundle/program-cache.ts';
-import { keepNote, readNote } from '../cache.ts';
+import { writeCachedJson, readCachedJson } from '../cache.ts';
 import { ChildKeeper } from '../process/child-keeper.ts';
 import { labDescriptionSchema, type LabDescription, type LabInfo } from '../lab-info.ts';
 import { labProgram } from '../bundle/programs.ts';
@@ -81,7 +81,7 @@ async function stockLabIn(folder: string, suites: readonly string[]): Promise<La
   const id = basename(folder);
   const script = await bundleOf(labProgram(id, folder, suites));
   const description =
-    readNote(noteOf(script), (data) => data as LabDescription) ?? (await ask(script, id, suites));
+    readCachedJson(noteOf(script), (data) => data as LabDescription) ?? (await ask(script, id, suites));
   if (description.id !== id) {
     throw new Error(
       `the lab.ts in the folder ${id} has the id "${description.id}", but the id must match the folder's ` +
@@ -125,6 +125,6 @@ async function ask(script: string, id: string, suites: readonly string[]): Promi
     const why = lab === undefined ? end.errorText.slice(0, 2000) : firstIssue(parsed.error);
     throw new Error(suites.length > 0 ? why : `the lab.ts of ${id} isn't a valid lab: ${why}`);
   }
-  keepNote(noteOf(script), parsed.data);
+  writeCachedJson(noteOf(script), parsed.data);
   return parsed.data;
 }

@@ -1,4 +1,4 @@
-import { worded } from '@lockstep/simulator/trace';
+import { withPhrase } from '@lockstep/simulator/trace';
 import type { Job, Row } from '../protocol/job.ts';
 import type { RunFailure } from './failed-row.ts';
 import { broken } from './words.ts';
@@ -11,7 +11,7 @@ const DEFAULT_LOST_RUNS = 3;
 const DEFAULT_LOST_MS = 180_000;
 
 /** Tracks a job's lost runs (runs that killed their child process), and decides which other runs to skip. */
-export class Losses {
+export class LostRuns {
   readonly #limits: NonNullable<Job['limits']>;
   readonly #areKnownLost: boolean;
   /** The lost runs of each test. */
@@ -87,13 +87,13 @@ export class Losses {
       { limit: (this.#limits.wallMs ?? 0) / 1000 },
       { kind: 'hang' },
     );
-    return broken('not run', { what: worded(message, phrase) }, { kind: 'hang', property });
+    return broken('not run', { what: withPhrase(message, phrase) }, { kind: 'hang', property });
   }
 }
 
 function skipped(like: Row | undefined, why: string): RunFailure | undefined {
   if (like?.verdict.status !== 'fail') return undefined;
   const { kind, property, message, phrase } = like.verdict;
-  const what = worded(message, phrase);
+  const what = withPhrase(message, phrase);
   return broken('not run after others', { why, what }, { kind: kind === 'hang' ? kind : 'crash', property });
 }

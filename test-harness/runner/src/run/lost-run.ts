@@ -1,8 +1,8 @@
-import { worded } from '@lockstep/simulator/trace';
-import type { ChildEnd } from '../process/child-process.ts';
+import { withPhrase } from '@lockstep/simulator/trace';
+import type { ChildExit } from '../process/child-process.ts';
 import { OVERFLOW, STACK_PROPERTY } from '@lockstep/simulator/world';
 import type { Row } from '../protocol/job.ts';
-import { STACK_MB } from '../process/os-walls.ts';
+import { STACK_MB } from '../process/sandbox-layers.ts';
 import { diedOfStack } from '../process/stack-end.ts';
 import type { RunFailure } from './failed-row.ts';
 import { broken } from './words.ts';
@@ -14,7 +14,7 @@ export function canBeRetraced({ verdict, traceHash, notRun }: Row): boolean {
 }
 
 /** Works out why a child died, based on how it exited. */
-export function describeExit(end: ChildEnd, heapMb: number): RunFailure {
+export function describeExit(end: ChildExit, heapMb: number): RunFailure {
   const { killed, signal, exitCode, errorText } = end;
   if (killed === 'silence' || killed === 'wall-time') {
     return broken('yields control/silent', {}, { kind: 'hang' });
@@ -40,7 +40,7 @@ export function describeOverflow({ verdict, trace = [], phrases = [] }: Row): Ru
   if (thrown !== undefined) {
     const { text, node, atUs, sequence } = thrown;
     return {
-      ...broken('bounded stack/thrown', { error: worded(text, thrown.phrase) }, { kind: 'crash' }),
+      ...broken('bounded stack/thrown', { error: withPhrase(text, thrown.phrase) }, { kind: 'crash' }),
       ...(node === undefined ? {} : { node }),
       atMs: atUs / 1000,
       trace: trace.filter((event) => event.sequence <= sequence),
@@ -50,7 +50,7 @@ export function describeOverflow({ verdict, trace = [], phrases = [] }: Row): Ru
   if (verdict.status !== 'fail' || !verdict.message.includes(OVERFLOW)) return undefined;
   const { message, phrase, node, atMs, stack } = verdict;
   return {
-    ...broken('bounded stack/thrown', { error: worded(message, phrase) }, { kind: 'crash' }),
+    ...broken('bounded stack/thrown', { error: withPhrase(message, phrase) }, { kind: 'crash' }),
     ...(node === undefined ? {} : { node }),
     atMs,
     ...(stack === undefined ? {} : { stack }),

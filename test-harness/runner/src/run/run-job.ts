@@ -6,7 +6,7 @@ import { sourceFilesOf } from '../bundle/source-files.ts';
 import { overrunViolation } from '../child/step-counter.ts';
 import type { Job, JobOutcome, Row } from '../protocol/job.ts';
 import { describeDefects } from './describe-defect.ts';
-import { Losses } from './losses.ts';
+import { LostRuns } from './losses.ts';
 import { diedOfStack, type StackEnd } from '../process/stack-end.ts';
 import { searchJob } from './search-job.ts';
 
@@ -63,7 +63,7 @@ class JobDriver {
   readonly #job: Job;
   readonly #onRow: (row: Row) => void;
   readonly #options: RunJobOptions;
-  readonly #losses: Losses;
+  readonly #losses: LostRuns;
   readonly #rows = new Map<number, Row>();
   readonly #defects = new Map<number, string>();
   /** Aborts the current attempt when the job's CPU time is up. */
@@ -80,7 +80,7 @@ class JobDriver {
     this.#onRow = onRow;
     this.#options = options;
     this.#interruptMs = SPARE_TIME * budgetOf(job).cpuMs;
-    this.#losses = new Losses(job);
+    this.#losses = new LostRuns(job);
   }
 
   async run(): Promise<JobOutcome> {

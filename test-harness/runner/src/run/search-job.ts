@@ -3,7 +3,15 @@ import { search } from '@lockstep/simulator/explore';
 import type { SearchOptions, SearchReport, SearchRun } from '@lockstep/simulator/explore';
 import { createHash } from 'node:crypto';
 import { ChildKeeper } from '../process/child-keeper.ts';
-import type { AskedRun, Job, JobOutcome, Limits, Row, RunDefect, Searched } from '../protocol/job.ts';
+import type {
+  RequestedRun,
+  Job,
+  JobOutcome,
+  Limits,
+  Row,
+  RunDefect,
+  SearchOutcome,
+} from '../protocol/job.ts';
 import type { RunJobOptions } from './attempt.ts';
 
 /** The function that executes a search's runs. */
@@ -98,7 +106,7 @@ export async function searchJob(
   };
   try {
     const { found, state, defects, cpuMs = 0 } = await searchCode(base, how, runJob);
-    const result: Searched = {
+    const result: SearchOutcome = {
       runs: state.runs,
       ...(found === undefined
         ? {}
@@ -163,7 +171,7 @@ class SearchRuns {
   }
 
   async #make(
-    runs: readonly AskedRun[],
+    runs: readonly RequestedRun[],
     keeper: ChildKeeper,
     onRow: (row: Row) => void,
   ): Promise<readonly (Row | undefined)[]> {

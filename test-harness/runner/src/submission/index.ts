@@ -9,4 +9,4 @@ export type { Bug } from './patch.ts';
 export { ARCHIVE_NAME, INGEST_LIMITS, isIgnored, Refusal, show, SOURCE_OR_TEST } from './sources.ts';
 export type { Sources } from './sources.ts';
 export { filesToCopy, namesInCode, othersAfter } from './other-files.ts';
-export { placedOver } from './packages.ts';
+export { overlayFiles } from './packages.ts';

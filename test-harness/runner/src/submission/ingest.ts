@@ -14,7 +14,7 @@ import {
 import { basename, join, posix, resolve } from 'node:path';
 import { readArchive } from './archive.ts';
 import { filterFor, othersAfter, type OtherFilter } from './other-files.ts';
-import { placedOver, sortedIntoPackages } from './packages.ts';
+import { overlayFiles, sortedIntoPackages } from './packages.ts';
 import {
   describeBytes,
   GO_SOURCE,
@@ -215,7 +215,7 @@ function statOf(path: string): Stats | undefined {
 }
 
 /** The location of a submission. */
-export interface Handin {
+export interface SubmissionLocation {
   /** The name in reports; see `Submission.name` in the grader. */
   readonly name: string;
   /** The absolute path of a folder or an archive. For individual files, the folder that contains them. */
@@ -234,7 +234,10 @@ export type ReadOutcome =
   | { readonly ok: false; readonly code: BuildFailureCode; readonly message: string };
 
 /** Reads a submission into memory once. All later steps use that copy. */
-export async function readSubmission(handin: Handin, options: IngestOptions = {}): Promise<ReadOutcome> {
+export async function readSubmission(
+  handin: SubmissionLocation,
+  options: IngestOptions = {},
+): Promise<ReadOutcome> {
   try {
     const read = async (how: IngestOptions): Promise<Sources> =>
       handin.files === undefined
@@ -287,7 +290,7 @@ function corrected(earlier: Sources, later: Sources): Sources {
     ...later,
     unread: earlier.unread,
     others: othersAfter(earlier, later),
-    files: placedOver(earlier.files, later.files),
+    files: overlayFiles(earlier.files, later.files),
   };
 }
 

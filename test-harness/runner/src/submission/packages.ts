@@ -36,7 +36,7 @@ export function sortedIntoPackages(files: Files): Files {
  *
  * @throws {@link Refusal} if a file fits several folders equally well.
  */
-export function placedOver(earlier: Files, later: Files): Files {
+export function overlayFiles(earlier: Files, later: Files): Files {
   const all = new Map(earlier);
   for (const [given, text] of later) {
     // A browser numbers the second copy of a file.

@@ -1,4 +1,4 @@
-import { PastLimit, readLimited } from '@lockstep/files';
+import { SizeLimitError, readLimited } from '@lockstep/files';
 import { parseBug, PatchError, type Bug } from './patch.ts';
 
 /** Our largest bug file has 3 KiB. The format has three levels, so the nesting needs no limit of its own. */
@@ -15,7 +15,7 @@ export function readBug(file: string, name: string = file): Bug {
   try {
     text = readLimited(file, BUG_FILE_LIMIT).toString();
   } catch (error) {
-    throw new PatchError(error instanceof PastLimit ? error.message : `There is no bug file ${file}.`);
+    throw new PatchError(error instanceof SizeLimitError ? error.message : `There is no bug file ${file}.`);
   }
   return parseBug(text, name);
 }

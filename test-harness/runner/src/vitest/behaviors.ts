@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildReference } from '../bundle/build.ts';
 import { builtOrThrow, labById, layerBundles } from '../bundle/reference-bundles.ts';
-import type { AskedRun, Job, Row } from '../protocol/job.ts';
+import type { RequestedRun, Job, Row } from '../protocol/job.ts';
 import { discoverLabs } from '../run/labs.ts';
 import { runJob } from '../run/run-job.ts';
 import { inThisTurn } from './turns.ts';
@@ -42,7 +42,7 @@ export async function checkBehaviors(subject: string | Code, options: BehaviorsO
   const { folder, parts, id } = code.lab;
   const { list = join(folder, 'test', 'behaviors.ts'), readme = join(folder, 'suite', 'README.md') } =
     options;
-  const excused = excusesIn(readFileSync(readme, 'utf8'), options.heading ?? 'What never happens');
+  const excused = exemptionsIn(readFileSync(readme, 'utf8'), options.heading ?? 'What never happens');
   const tests = parts.flatMap((part) => part.tests);
   const asked = Number(process.env['LOCKSTEP_SEEDS'] || 0);
   const seeds = Array.from({ length: asked || DEFAULT_SEEDS }, (_, index) => String(index + 1));
@@ -64,7 +64,7 @@ export async function checkBehaviors(subject: string | Code, options: BehaviorsO
   const { internalError } = await runJob(job, onRow, { signal: enough.signal });
   if (internalError !== undefined) throw new Error(internalError);
   if (asked > 0) process.stdout.write(tableOf(id, rows));
-  const complaints = complaintsAbout(rows, excused);
+  const complaints = coverageProblems(rows, excused);
   if (complaints.length > 0) throw new Error([...complaints, `The excuses are in ${readme}.`].join('\n'));
 }
 
@@ -79,12 +79,12 @@ async function referenceOf(id: string): Promise<Code> {
 }
 
 /** Returns the first cell of each row below a heading. A row without a reason is no excuse. */
-export function excusesIn(page: string, heading: string): string[] {
+export function exemptionsIn(page: string, heading: string): string[] {
   const section = page.split(/^#+ /m).find((text) => text.startsWith(`${heading}\n`)) ?? '';
   return [...section.matchAll(/^\| ([^|]+) \| [^|]*\w.*\|$/gm)].slice(1).map(([, name = '']) => name);
 }
 
-function nameOf({ test, seed }: AskedRun): string {
+function nameOf({ test, seed }: RequestedRun): string {
   return `${test.slice(test.indexOf('/') + 1)} ${seed}`;
 }
 
@@ -101,7 +101,7 @@ function missingIn(rows: readonly Row[], excused: readonly string[]): string[] {
 }
 
 /** Lists what is wrong with the counts of these runs. */
-export function complaintsAbout(rows: readonly Row[], excused: readonly string[]): string[] {
+export function coverageProblems(rows: readonly Row[], excused: readonly string[]): string[] {
   const failed = rows.find(({ verdict }) => verdict.status === 'fail');
   if (failed !== undefined) return [`The run ${nameOf(failed)} failed, so its record is incomplete.`];
   if (listedIn(rows).length === 0) return ['Nothing was counted: there are no runs, or the list is empty.'];

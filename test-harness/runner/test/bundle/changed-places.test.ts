@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { changedPlaces } from '../../src/bundle/changed-places.ts';
+import { changedStatements } from '../../src/bundle/changed-statements.ts';
 import { instrumentCoverage } from '../../src/bundle/inserted-calls.ts';
 
 const ORIGINAL = `function f(a) {
@@ -14,7 +14,7 @@ const ORIGINAL = `function f(a) {
 function changedBy(before: string, after: string) {
   const bundle = (js: string) => ({ name: '', hash: '', map: '', js });
   const { places } = instrumentCoverage(ORIGINAL);
-  return changedPlaces(bundle(ORIGINAL))(bundle(ORIGINAL.replace(before, after)))?.map(
+  return changedStatements(bundle(ORIGINAL))(bundle(ORIGINAL.replace(before, after)))?.map(
     (place) => ORIGINAL.slice(places[place]?.start, places[place]?.end).split('\n')[0],
   );
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { osWalls } from '../../src/index.ts';
+import { sandboxLayers } from '../../src/index.ts';
 import { logsOfBody, runOne } from '../run/echo.ts';
 
 /** True if this machine has a memory limit that a test can reach. */
-const isBounded = osWalls().includes('limits');
+const isBounded = sandboxLayers().includes('limits');
 
 /**
  * Each of these allocates as much as `some`, which is 40 MB in a few elements. If that fails, there is still room for

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { osWalls, useOsWalls } from '../../src/index.ts';
+import { sandboxLayers, setSandboxMode } from '../../src/index.ts';
 import { logsOf, runOne } from '../run/echo.ts';
 
 /** Calls `act` at every distance from the stack limit, so that at some point the stack overflows inside our code. */
@@ -25,8 +25,8 @@ const CALLS: Record<string, string> = {
 };
 
 describe('code that calls us with no stack left, on a machine where overflows are thrown', () => {
-  beforeEach(() => useOsWalls('off'));
-  afterEach(() => useOsWalls('auto'));
+  beforeEach(() => setSandboxMode('off'));
+  afterEach(() => setSandboxMode('auto'));
 
   it.each(Object.entries(CALLS))(
     'fails because of the overflow, not with an internal error: %s',
@@ -86,7 +86,7 @@ describe('a value that changes while it is read', () => {
  * True if a stack overflow kills the process on this machine. Otherwise the engine throws an error that code can
  * catch.
  */
-const isFatal = osWalls().includes('limits');
+const isFatal = sandboxLayers().includes('limits');
 const TOO_DEEP = { status: 'fail', kind: 'crash', property: 'bounded stack' } as const;
 
 const CATCHES = `let depth = 0;

@@ -1,6 +1,6 @@
 import { chmodSync, existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { useOsWalls } from '../../src/process/os-walls.ts';
+import { setSandboxMode } from '../../src/process/sandbox-layers.ts';
 import { runChild } from '../../src/process/child-process.ts';
 import { failedRow } from '../../src/run/failed-row.ts';
 import { describeExit } from '../../src/run/lost-run.ts';
@@ -107,8 +107,8 @@ describe('a child process', () => {
   it("leaves no processes behind, even without the system's sandbox", async ({ skip }) => {
     skip(process.platform !== 'linux', 'Only Linux has /proc');
     const lines: string[] = [];
-    useOsWalls('off');
-    onTestFinished(() => useOsWalls('auto'));
+    setSandboxMode('off');
+    onTestFinished(() => setSandboxMode('auto'));
     const code = `
       const { spawn } = require('child_process');
       const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { stdio: 'ignore' });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runJob, searchCode, searchedSeed } from '../../src/index.ts';
-import type { AskedRun, Job, JobOutcome, Row } from '../../src/index.ts';
+import type { RequestedRun, Job, JobOutcome, Row } from '../../src/index.ts';
 import { jobFor } from './echo.ts';
 import { withKeptChild } from './kept-children.ts';
 
@@ -43,7 +43,7 @@ test('a violation is attributed to the right run, even if another child was inte
   const failing: string[] = [];
   let children = 0;
   const verdicts = { pass: { status: 'pass' }, fail: { status: 'fail', kind: 'crash' } };
-  const rowOf = ({ seed }: AskedRun, status: 'pass' | 'fail'): Row =>
+  const rowOf = ({ seed }: RequestedRun, status: 'pass' | 'fail'): Row =>
     ({ seed, verdict: verdicts[status] }) as Row;
   const { found } = await searchCode(
     await lasting(200),

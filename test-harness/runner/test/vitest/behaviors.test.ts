@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { checkBehaviors, complaintsAbout, excusesIn } from '../../src/vitest/behaviors.ts';
+import { checkBehaviors, coverageProblems, exemptionsIn } from '../../src/vitest/behaviors.ts';
 import { FIXTURES, folderOf, jobFor, runOne } from '../run/echo.ts';
 
 const list = join(FIXTURES, 'echo', 'behaviors.ts');
@@ -42,11 +42,11 @@ test('a behavior must happen or be excused, and an excuse must be needed', { tag
 });
 
 test('a check without runs fails', () => {
-  expect(complaintsAbout([], [])).toEqual([expect.stringContaining('Nothing was counted')]);
+  expect(coverageProblems([], [])).toEqual([expect.stringContaining('Nothing was counted')]);
 });
 
 test('only a row with a reason, in the right section, is an excuse', () => {
   const withEmptyRow = page('One.', 'Two.').replace("Two. | It can't matter.", 'Two. | ');
-  expect(excusesIn(withEmptyRow, 'What never happens')).toEqual(['One.']);
-  expect(excusesIn(withEmptyRow, 'Elsewhere')).toEqual([]);
+  expect(exemptionsIn(withEmptyRow, 'What never happens')).toEqual(['One.']);
+  expect(exemptionsIn(withEmptyRow, 'Elsewhere')).toEqual([]);
 });

@@ -4,7 +4,7 @@ import type { BootContext, Observation } from '../suite/types.ts';
 import { RaftStates } from './raft-states.ts';
 import { say } from '../suite/words.ts';
 import { TRACE } from '../trace/words.ts';
-import { refused } from './refused.ts';
+import { refused } from './contract-errors.ts';
 
 /** The scope of Raft's messages, disk entries and counters on every server. It is also the id of the Raft lab. */
 export const RAFT_SCOPE = 'raft';
@@ -18,7 +18,7 @@ export interface StatusChanged extends Observation {
 }
 
 /** Raft has delivered a command to the service. */
-export interface Delivered extends Observation {
+export interface DeliveryEvent extends Observation {
   readonly kind: 'delivered';
   readonly command: unknown;
 }
@@ -40,15 +40,15 @@ const RECORDED_BYTES = 200_000;
 
 const RECENT_COMMANDS = 16;
 
-/** The part of a server's boot context that {@link RaftBelow} needs. */
+/** The part of a server's boot context that {@link ObservedRaft} needs. */
 export type RaftContext = Pick<BootContext<StatusChanged>, 'copy' | 'host' | 'layer' | 'observe' | 'show'> & {
   peek?(seen: Observation): void;
   /** Adds to `ScriptWorld.observed` only, without affecting the hash or counters. */
-  readonly keep?: ((seen: Delivered) => void) | undefined;
+  readonly keep?: ((seen: DeliveryEvent) => void) | undefined;
 };
 
 /** Wraps and observes the Raft instance under one boot of a replicated service. */
-export class RaftBelow {
+export class ObservedRaft {
   readonly #context: RaftContext;
   readonly #peers: readonly NodeId[];
   readonly #states: RaftStates | undefined;

@@ -1,7 +1,7 @@
 import type { KvClerk, KvEntry } from '@lockstep/api';
 import type { StoreInput, StoreOutput } from '@lockstep/linearizability';
 import { say } from '../suite/words.ts';
-import { refused } from '../boot/refused.ts';
+import { refused } from '../boot/contract-errors.ts';
 
 /** Runs an operation, and reports its call and result to the judges. */
 export type Record = <Output extends StoreOutput>(

@@ -4,7 +4,7 @@ import type { BootContext, Observation } from '../suite/types.ts';
 import { say } from '../trace/words.ts';
 
 /** A client calls an operation. */
-export interface Called<Input> extends Observation {
+export interface OperationCalled<Input> extends Observation {
   readonly kind: 'called';
   readonly id: string;
   readonly client: string;
@@ -12,7 +12,7 @@ export interface Called<Input> extends Observation {
 }
 
 /** An operation has returned. */
-export interface Returned<Output> extends Observation {
+export interface OperationReturned<Output> extends Observation {
   readonly kind: 'returned';
   readonly id: string;
   readonly output: Output;
@@ -21,7 +21,7 @@ export interface Returned<Output> extends Observation {
 /** Reports a client machine's operations to the judges as they start and return. */
 export class Recorder<Input, Output> {
   readonly #name: string;
-  readonly #observe: (seen: Called<Input> | Returned<Output>) => void;
+  readonly #observe: (seen: OperationCalled<Input> | OperationReturned<Output>) => void;
   readonly #describe: (input: Input, output?: Output) => string | Sentence;
   readonly #show: BootContext['show'];
   readonly #running = new Map<string, Input>();
@@ -37,7 +37,7 @@ export class Recorder<Input, Output> {
    */
   constructor(
     name: string,
-    observe: (seen: Called<Input> | Returned<Output>) => void,
+    observe: (seen: OperationCalled<Input> | OperationReturned<Output>) => void,
     describe: (input: Input, output?: Output) => string | Sentence,
     show?: BootContext['show'],
   ) {
@@ -97,7 +97,7 @@ export function machineOf(clerk: string): string {
 
 /** Converts an observation to a history event. */
 export function historyEventOf<Input, Output>(
-  seen: Called<Input> | Returned<Output>,
+  seen: OperationCalled<Input> | OperationReturned<Output>,
 ): HistoryEvent<Input, Output> {
   return seen.kind === 'called'
     ? { kind: 'call', id: seen.id, client: machineOf(seen.client), input: seen.input }

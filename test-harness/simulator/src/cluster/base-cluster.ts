@@ -7,7 +7,7 @@ import { cut, mend } from '../nemesis/cuts.ts';
 import type { Call } from '../picture/parts.ts';
 import { rejectInOwnTest } from '../suite/check-log.ts';
 import type { AwaitedFault, AwaitedMessage, HeldMessage, SentMessage } from '../suite/awaited.ts';
-import type { Undone } from '../suite/quiet.ts';
+import type { PendingWork } from '../suite/quiet.ts';
 import type { Draw, ScriptWorld } from '../suite/types.ts';
 import { untilBooted } from './invoke-when-booted.ts';
 import { Scenario } from './scenario.ts';
@@ -147,7 +147,7 @@ export abstract class BaseCluster<Driver> {
    *
    * @param present the machines that take part, apart from clients.
    */
-  protected undone?(present: readonly NodeId[]): Undone | undefined;
+  protected undone?(present: readonly NodeId[]): PendingWork | undefined;
 
   /** True if the system owes no work unless a majority of its servers takes part. */
   protected readonly needsMajority: boolean = false;
@@ -168,7 +168,7 @@ export abstract class BaseCluster<Driver> {
   /** Like {@link quiet}, with any condition. */
   protected keepQuiet(
     { without = [], withinMs = this.recoveryMs }: QuietOptions,
-    undone: (present: readonly NodeId[]) => Undone | undefined,
+    undone: (present: readonly NodeId[]) => PendingWork | undefined,
   ): Promise<void> {
     const { world } = this;
     const present = this.peers.filter((node) => !without.includes(node));

@@ -1,9 +1,9 @@
 import type { TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
-import type { Delivered } from '../boot/raft-below.ts';
-import type { Called, Returned } from '../clients/recorder.ts';
+import type { DeliveryEvent } from '../boot/raft-below.ts';
+import type { OperationCalled, OperationReturned } from '../clients/recorder.ts';
 import type { Observation } from '../suite/types.ts';
 
-type Seen = Called<TransactionsInput> | Returned<TransactionsOutput> | Delivered;
+type Seen = OperationCalled<TransactionsInput> | OperationReturned<TransactionsOutput> | DeliveryEvent;
 
 /** Derives from a store's observations which written values have committed. */
 export class CommittedWrites {

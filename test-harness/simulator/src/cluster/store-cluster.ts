@@ -1,12 +1,12 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import { RAFT_SCOPE, type RaftBelow } from '../boot/raft-below.ts';
+import { RAFT_SCOPE, type ObservedRaft } from '../boot/raft-below.ts';
 import type { ClientMachine, Task } from '../clients/client-machine.ts';
 import { ClientTasks, type Begun } from '../clients/client-tasks.ts';
 import { tokenOf } from '../judges/exactly-once.ts';
 import { cut } from '../nemesis/cuts.ts';
 import type { Call } from '../picture/parts.ts';
-import type { Undone } from '../suite/quiet.ts';
+import type { PendingWork } from '../suite/quiet.ts';
 import type { ScriptWorld } from '../suite/types.ts';
 import { broken, say } from '../suite/words.ts';
 import { CommittedWrites } from './committed-writes.ts';
@@ -30,7 +30,7 @@ export abstract class StoreCluster<
   }
 
   /** Returns a server's Raft, or `undefined` while the server is down or booting. */
-  abstract below(node: NodeId): RaftBelow | undefined;
+  abstract below(node: NodeId): ObservedRaft | undefined;
 
   /** How many operations have returned since a client booted, or `undefined` while it's down. */
   abstract returnedOf(client: NodeId): number | undefined;
@@ -132,7 +132,7 @@ export abstract class StoreCluster<
   protected unansweredOperation(
     present: readonly NodeId[],
     awaitedBy: (machine: Client) => string | Sentence | undefined,
-  ): Undone | undefined {
+  ): PendingWork | undefined {
     for (const client of this.world.nodes) {
       const driver = this.world.driver(client);
       if (driver === undefined || !this.#isClient(driver) || !this.network.isConnected(client)) continue;
@@ -157,7 +157,7 @@ export abstract class StoreCluster<
    * @param group the servers of one Raft group that take part in the quiet period.
    * @param limit the most that {@link logBytes} may be.
    */
-  protected oversizedLog(group: readonly NodeId[], limit: number): Undone | undefined {
+  protected oversizedLog(group: readonly NodeId[], limit: number): PendingWork | undefined {
     const leader = this.leader(group);
     const raft = leader === undefined ? undefined : this.below(leader);
     if (raft !== undefined && raft.startedTerm !== raft.status.term) return undefined;

@@ -3,10 +3,10 @@ import type { CallOptions, Host, NodeId } from '@lockstep/api';
 import type { Actions } from './check.ts';
 
 /** A timeout that a successful call never reaches, even on a busy machine. */
-export const PATIENTLY: CallOptions = { timeoutMs: 20_000 };
+export const LONG_TIMEOUT: CallOptions = { timeoutMs: 20_000 };
 
 /** A call for a node to make. */
-export interface Ask {
+export interface PlannedCall {
   readonly to: NodeId;
   /** The path of scope names. Leave it out for the node's root scope. */
   readonly scope?: readonly string[];
@@ -19,14 +19,14 @@ export interface Ask {
 export type Answer = { readonly value: unknown } | { readonly code: string };
 
 /** An untyped service. */
-export type Anything = Record<string, (args: unknown) => unknown>;
+export type UntypedService = Record<string, (args: unknown) => unknown>;
 
 /** Makes a call. Rejects only if the call fails with something other than an `RpcError`. */
-export function ask(host: Host, { to, scope = [], method, args, timeoutMs }: Ask): Promise<Answer> {
+export function ask(host: Host, { to, scope = [], method, args, timeoutMs }: PlannedCall): Promise<Answer> {
   const layer = scope.reduce((outer, name) => outer.scope(name), host);
-  const call = layer.peer<Anything>(to)[method];
+  const call = layer.peer<UntypedService>(to)[method];
   if (call === undefined) throw new TypeError(`a client has no method "${method}"`);
-  return answerOf(call(args, timeoutMs === undefined ? PATIENTLY : { timeoutMs }));
+  return answerOf(call(args, timeoutMs === undefined ? LONG_TIMEOUT : { timeoutMs }));
 }
 
 /** Converts a call's promise to an {@link Answer}. */
@@ -44,9 +44,9 @@ export function callerActions(host: Host): Actions {
   const ended: [name: string, answer: Answer][] = [];
   return {
     /** Makes a call and returns the answer. */
-    call: (wanted: Ask) => ask(host, wanted),
+    call: (wanted: PlannedCall) => ask(host, wanted),
     /** Starts a named call without waiting for it. */
-    begin: ({ name, ...wanted }: Ask & { readonly name: string }) => {
+    begin: ({ name, ...wanted }: PlannedCall & { readonly name: string }) => {
       void ask(host, wanted).then((answer) => ended.push([name, answer]));
     },
     /** Returns the calls that have ended, in the order in which they ended. */

@@ -2,7 +2,7 @@ import { encode, NotPlainData } from '@lockstep/api';
 import type { Disk, Host } from '@lockstep/api';
 import type { Actions, ConformanceCheck } from './check.ts';
 import { expectSame, isSame } from './expectations.ts';
-import { makePlain, makeUnplain } from './values.ts';
+import { makePlain, makeNonPlain } from './values.ts';
 
 /** Names in UTF-16 code unit order, which differs from both alphabetical and code point order. */
 const NAMES = ['', '0', 'B', 'a', 'a/1', 'a/10', 'a/2', 'aB', 'é', '\ud83d\ude00', '～'];
@@ -86,7 +86,7 @@ async function countBytes(disk: Disk): Promise<unknown[]> {
 /** Returns the kinds of data that should have been rejected and weren't. */
 async function refuseUnplain(disk: Disk): Promise<unknown> {
   const accepted: string[] = [];
-  for (const [kind, value] of Object.entries(makeUnplain())) {
+  for (const [kind, value] of Object.entries(makeNonPlain())) {
     try {
       void disk.write({ fine: 1, wrong: value });
       accepted.push(kind);

@@ -1,10 +1,10 @@
 import type { CallOptions, CancelSignal, Host } from '@lockstep/api';
 import { callee } from './callee.ts';
-import { answerOf, ask, caller, PATIENTLY } from './caller.ts';
-import type { Answer, Anything } from './caller.ts';
+import { answerOf, ask, caller, LONG_TIMEOUT } from './caller.ts';
+import type { Answer, UntypedService } from './caller.ts';
 import type { Actions, ConformanceCheck } from './check.ts';
 import { eventually, expectSame } from './expectations.ts';
-import { makeUnplain } from './values.ts';
+import { makeNonPlain } from './values.ts';
 
 /** Handlers that each fail in a different way. */
 function failing(host: Host): Actions {
@@ -19,8 +19,8 @@ function failing(host: Host): Actions {
     rejects: async () => {
       throw new Error('rejected');
     },
-    answersUnplain: (kind: string) => makeUnplain()[kind],
-    answersUnplainLater: async (kind: string) => makeUnplain()[kind],
+    answersUnplain: (kind: string) => makeNonPlain()[kind],
+    answersUnplainLater: async (kind: string) => makeNonPlain()[kind],
   });
   return {};
 }
@@ -32,7 +32,7 @@ function hesitant(host: Host): Actions {
 
 /** Makes invalid calls. */
 function careless(host: Host): Actions {
-  const peer = host.peer<Anything>('n2');
+  const peer = host.peer<UntypedService>('n2');
   const note = (args: unknown, options: CallOptions): Promise<Answer> => {
     const call = peer['note'];
     if (call === undefined) throw new TypeError('the client has no method');
@@ -40,7 +40,7 @@ function careless(host: Host): Actions {
   };
   return {
     ...caller(host),
-    unplainArguments: (kind: string) => note({ nested: [makeUnplain()[kind]] }, PATIENTLY),
+    unplainArguments: (kind: string) => note({ nested: [makeNonPlain()[kind]] }, LONG_TIMEOUT),
     strangeTimeouts: () =>
       Promise.all([0, -1, NaN, Infinity].map((timeoutMs) => note('strange', { timeoutMs }))),
   };
@@ -69,9 +69,9 @@ class Signal implements CancelSignal {
 function canceller(host: Host): Actions {
   const signals = { early: new Signal(), later: new Signal(), late: new Signal() };
   const call = (method: string, signal: Signal): Promise<Answer> => {
-    const send = host.peer<Anything>('n2')[method];
+    const send = host.peer<UntypedService>('n2')[method];
     if (send === undefined) throw new TypeError('the client has no method');
-    return answerOf(send(method, { ...PATIENTLY, signal }));
+    return answerOf(send(method, { ...LONG_TIMEOUT, signal }));
   };
   return {
     ...caller(host),
@@ -111,7 +111,7 @@ export const RPC_FAILURES: readonly ConformanceCheck[] = [
     nodes: { n1: caller, n2: failing },
     async run(world) {
       for (const method of ['answersUnplain', 'answersUnplainLater']) {
-        for (const kind of Object.keys(makeUnplain())) {
+        for (const kind of Object.keys(makeNonPlain())) {
           const answer = await world.run('n1', 'call', { to: 'n2', method, args: kind });
           expectSame(answer, { code: 'handler-failed' }, `a result that is ${kind}`);
         }
@@ -123,7 +123,7 @@ export const RPC_FAILURES: readonly ConformanceCheck[] = [
     isAboutCrashes: false,
     nodes: { n1: careless, n2: callee },
     async run(world) {
-      for (const kind of Object.keys(makeUnplain())) {
+      for (const kind of Object.keys(makeNonPlain())) {
         const answer = await world.run('n1', 'unplainArguments', kind);
         expectSame(answer, { code: 'invalid-argument' }, `arguments that hold ${kind}`);
       }
@@ -231,12 +231,12 @@ export const RPC_FAILURES: readonly ConformanceCheck[] = [
         forget: () => {
           for (const method of ['throws', 'missing', 'answersUnplain'])
             void ask(host, { to: 'n2', method, args: 'a function' });
-          const { throws, missing } = host.peer<Anything>('n2');
-          void throws?.(1, PATIENTLY);
+          const { throws, missing } = host.peer<UntypedService>('n2');
+          void throws?.(1, LONG_TIMEOUT);
           void missing?.(1, { timeoutMs: -1 });
-          void missing?.(makeUnplain());
-          void host.peer<Anything>('nobody')['echo']?.(1);
-          void host.peer<Anything>('n3')['echo']?.(1, { timeoutMs: 10 });
+          void missing?.(makeNonPlain());
+          void host.peer<UntypedService>('nobody')['echo']?.(1);
+          void host.peer<UntypedService>('n3')['echo']?.(1, { timeoutMs: 10 });
         },
         isUp: () => true,
       }),
@@ -256,7 +256,7 @@ export const RPC_FAILURES: readonly ConformanceCheck[] = [
     nodes: {
       n1: (host) => ({
         awaitLate: async () => {
-          const failed = host.peer<Anything>('n2')['throws']?.(1, PATIENTLY);
+          const failed = host.peer<UntypedService>('n2')['throws']?.(1, LONG_TIMEOUT);
           const slow = host.clock.sleep(40);
           await slow;
           return answerOf(Promise.resolve(failed));

@@ -1,7 +1,7 @@
 import type { Host } from '@lockstep/api';
 import { callee } from './callee.ts';
-import { PATIENTLY } from './caller.ts';
-import type { Anything } from './caller.ts';
+import { LONG_TIMEOUT } from './caller.ts';
+import type { UntypedService } from './caller.ts';
 import type { Actions, ConformanceCheck } from './check.ts';
 import { expectSame, isSame } from './expectations.ts';
 import { makePlain } from './values.ts';
@@ -9,9 +9,9 @@ import { makePlain } from './values.ts';
 /** Sends values and compares them on the node, because they might not reach the check unchanged. */
 function comparer(host: Host): Actions {
   const call = (method: string, args: unknown): Promise<unknown> => {
-    const send = host.peer<Anything>('n2')[method];
+    const send = host.peer<UntypedService>('n2')[method];
     if (send === undefined) throw new TypeError('the client has no method');
-    return send(args, PATIENTLY);
+    return send(args, LONG_TIMEOUT);
   };
   return {
     /** Returns the kinds of values that came back changed. */

@@ -1,6 +1,6 @@
 import type { Host } from '@lockstep/api';
 import { caller } from './caller.ts';
-import type { Anything } from './caller.ts';
+import type { UntypedService } from './caller.ts';
 import type { Actions, ConformanceCheck } from './check.ts';
 import { expectSame } from './expectations.ts';
 
@@ -34,7 +34,7 @@ function selfish(host: Host): Actions {
         }
       }),
     awaitClient: async () => {
-      const client = host.peer<Anything>('n1');
+      const client = host.peer<UntypedService>('n1');
       return (await Promise.resolve(client)) === client;
     },
     draw: (count: number) => ({

@@ -46,7 +46,7 @@ export function makePlain(): Record<string, unknown> {
 }
 
 /** Returns values that aren't plain data, keyed by description. */
-export function makeUnplain(): Record<string, unknown> {
+export function makeNonPlain(): Record<string, unknown> {
   const cyclic: Record<string, unknown> = {};
   cyclic['self'] = { around: cyclic };
   return {

@@ -4,7 +4,7 @@ import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../text/index.ts';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import { MAX_PREVIEW } from '../trace/preview.ts';
-import type { Line, Received, Replied, Returned, Sent } from '../trace/record.ts';
+import type { Line, ReceivedFact, RepliedFact, ReturnedFact, SentFact } from '../trace/record.ts';
 import { listNodes, type Facts } from './facts.ts';
 import { say } from './follow/words.ts';
 import { outagesOf, type Outage } from './outages.ts';
@@ -26,17 +26,17 @@ const MAX_RECEIVERS = 5;
 type Fate = 'answered' | 'late' | 'no reply' | 'reply missing' | 'request missing' | 'request late';
 
 /** Returns a call's method with its scope, as the timeline shows it. */
-export function methodOf({ scope, method }: Sent): string {
+export function methodOf({ scope, method }: SentFact): string {
   return cut(scope === '' ? method : `${scope}.${method}`, MAX_NAME);
 }
 
 /** Counts calls or other facts, including those that a flood's sample stands for. */
-export function countOf(facts: Iterable<Pick<Sent, 'node' | 'weight'>>): number {
+export function countOf(facts: Iterable<Pick<SentFact, 'node' | 'weight'>>): number {
   return sumOf([...facts], ({ weight = 1 }) => weight);
 }
 
 /** Returns a call's method and argument. */
-export function requestOf(call: Sent): string {
+export function requestOf(call: SentFact): string {
   return call.value === undefined ? methodOf(call) : `${methodOf(call)} ${quoteBriefly(call.value)}`;
 }
 
@@ -48,7 +48,7 @@ export function placeOf(lines: readonly Line[]): Sentence | '' {
 }
 
 /** Returns what became of a call's messages. */
-export function fateOf({ received, reply, returned, deadlineMs }: Sent): Fate {
+export function messageOutcomeOf({ received, reply, returned, deadlineMs }: SentFact): Fate {
   if (returned !== undefined) return returned.isInTime ? 'answered' : 'late';
   if (received === undefined) return 'request missing';
   if (received.atMs > deadlineMs) return 'request late';
@@ -56,8 +56,8 @@ export function fateOf({ received, reply, returned, deadlineMs }: Sent): Fate {
 }
 
 /** Returns the outage that stopped a call's request or reply, if there was one. */
-export function outageOf(run: Facts, call: Sent): Outage | undefined {
-  if (fateOf(call) === 'answered') return undefined;
+export function outageOf(run: Facts, call: SentFact): Outage | undefined {
+  if (messageOutcomeOf(call) === 'answered') return undefined;
   const { node, to, reply, received } = call;
   if (reply !== undefined) return outageOnLink(run, to, node, reply.atMs);
   if (received === undefined) return outageOnLink(run, node, to, call.atMs);
@@ -78,18 +78,18 @@ function outageOnLink(run: Facts, sender: NodeId, receiver: NodeId, atMs: number
 }
 
 /** Says how a call ended, with the line that replied. Given the run, it also names the fault in the call's way. */
-export function outcomeOf(call: Sent, run?: Facts): Sentence {
+export function outcomeOf(call: SentFact, run?: Facts): Sentence {
   const { reply } = call;
   const outage = run && outageOf(run, call);
   const line = reply?.lines?.[0];
-  return say(reply?.error === undefined ? fateOf(call) : 'failed', {
+  return say(reply?.error === undefined ? messageOutcomeOf(call) : 'failed', {
     reply: quoteReply(reply),
     place: line === undefined ? '' : say('from a line', { line: line.name }),
     fault: outage === undefined ? '' : EXPLAIN.say(`fault/${outage.kind}`, { node: outage.node }),
   });
 }
 
-function quoteReply(reply: Replied | undefined): string {
+function quoteReply(reply: RepliedFact | undefined): string {
   // `quoteBriefly` would cut the middle out of an error's message.
   if (reply?.error !== undefined && typeof reply.value === 'string')
     return JSON.stringify(cut(reply.value, MAX_PREVIEW));
@@ -97,18 +97,18 @@ function quoteReply(reply: Replied | undefined): string {
 }
 
 /** Describes a call and how it ended, as a sentence. */
-export function describeCall(call: Sent): Sentence {
+export function describeCall(call: SentFact): Sentence {
   return describeKind(undefined, [call]);
 }
 
 /** Says how long ago a message's request was sent, if it was delayed. */
-export function ageOf({ call, atMs }: Received | Returned): Sentence | '' {
+export function ageOf({ call, atMs }: ReceivedFact | ReturnedFact): Sentence | '' {
   const ageMs = atMs - call.atMs;
   return ageMs > DELAYED_MS ? say('age', { age: formatMs(ageMs) }) : '';
 }
 
 /** Describes the message that a node was handling when it did something, and how old the message was. */
-export function describeMessage(message: Received | Returned): Sentence {
+export function describeMessage(message: ReceivedFact | ReturnedFact): Sentence {
   const { call, node } = message;
   const values = { node, request: requestOf(call), age: ageOf(message) };
   if (message.kind === 'returned')
@@ -118,26 +118,26 @@ export function describeMessage(message: Received | Returned): Sentence {
 }
 
 /** Returns the calls since `fromMs`, without the latest ones that may simply be in flight at `toMs`. */
-export function settledCalls(calls: readonly Sent[], fromMs: number, toMs: number): Sent[] {
+export function settledCalls(calls: readonly SentFact[], fromMs: number, toMs: number): SentFact[] {
   return calls.filter(
     ({ atMs, reply }) => atMs >= fromMs && (reply !== undefined || atMs < toMs - IN_FLIGHT_MS),
   );
 }
 
 /** Returns a key that is equal for calls with the same method, line and kind of outcome. */
-export function kindOfCall(call: Sent): string {
+export function kindOfCall(call: SentFact): string {
   const { lines, reply } = call;
   const answer = reply && [reply.error ?? shapeOf(reply.value), reply.lines?.[0]?.id];
-  return [methodOf(call), lines?.[0]?.id, fateOf(call), answer].join();
+  return [methodOf(call), lines?.[0]?.id, messageOutcomeOf(call), answer].join();
 }
 
 /** Groups calls by method, line and the kind of their outcome, most frequent first. */
-export function kindsOfCalls(calls: readonly Sent[]): [Sent, ...Sent[]][] {
+export function kindsOfCalls(calls: readonly SentFact[]): [SentFact, ...SentFact[]][] {
   return largestFirst(calls, kindOfCall, ({ weight = 1 }) => weight);
 }
 
 /** Describes one of the groups of {@link kindsOfCalls}, and quotes its last request and reply. */
-export function describeCalls(calls: readonly [Sent, ...Sent[]]): Sentence {
+export function describeCalls(calls: readonly [SentFact, ...SentFact[]]): Sentence {
   // The sentence for a single call already quotes its request.
   const value = calls.length > 1 ? calls.at(-1)?.value : undefined;
   const notes = value === undefined ? [] : [say('last request', { request: quoteBriefly(value) })];
@@ -147,7 +147,7 @@ export function describeCalls(calls: readonly [Sent, ...Sent[]]): Sentence {
 /** Like {@link describeCalls}, with the fault in the calls' way, and further notes. */
 export function describeKind(
   run: Facts | undefined,
-  calls: readonly [Sent, ...Sent[]],
+  calls: readonly [SentFact, ...SentFact[]],
   notes: readonly Sentence[] = [],
 ): Sentence {
   const last = calls.at(-1) ?? calls[0];
@@ -169,13 +169,13 @@ export function describeKind(
 }
 
 /** A row quotes only the last reply. Without a warning, the reader would take all replies to be the same. */
-function haveMixedReplies(calls: readonly Sent[], last: Sent): boolean {
-  if (fateOf(last) !== 'answered') return false;
+function haveMixedReplies(calls: readonly SentFact[], last: SentFact): boolean {
+  if (messageOutcomeOf(last) !== 'answered') return false;
   const quoted = quoteBriefly(last.reply?.value);
   return calls.some(({ reply }) => quoteBriefly(reply?.value) !== quoted);
 }
 
-function receiversOf(calls: readonly Sent[]): string[] {
+function receiversOf(calls: readonly SentFact[]): string[] {
   const receivers = listNodes(calls.map(({ to }) => to));
   if (receivers.length <= MAX_RECEIVERS) return receivers;
   return [...receivers.slice(0, MAX_RECEIVERS - 1), '…'];

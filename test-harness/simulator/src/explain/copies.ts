@@ -5,7 +5,13 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { cut } from '../trace/bounded.ts';
-import { OMITTED, type Received, type Returned, type Stamp, type Wrote } from '../trace/record.ts';
+import {
+  OMITTED,
+  type ReceivedFact,
+  type ReturnedFact,
+  type Stamp,
+  type DiskWriteFact,
+} from '../trace/record.ts';
 import { factsOf, listNodes, type Facts } from './facts.ts';
 import { asSentence, describeBatch, stepOf } from './follow/step.ts';
 import { FOLLOW } from './follow/words.ts';
@@ -16,7 +22,7 @@ import { say } from './words.ts';
 
 /** A write that put the first copy of a value on a disk, or dropped the last one. */
 export interface Move extends Stamp {
-  readonly write: Wrote;
+  readonly write: DiskWriteFact;
   readonly isDrop: boolean;
   readonly key: string;
 }
@@ -61,12 +67,12 @@ export function holdersAt(moves: readonly Move[], atMs = Infinity): NodeId[] {
 }
 
 /** Returns the requests and replies that brought a value to a node's code, in order. */
-export function deliveriesOf({ facts }: Facts, text: string, node: NodeId): (Received | Returned)[] {
+export function deliveriesOf({ facts }: Facts, text: string, node: NodeId): (ReceivedFact | ReturnedFact)[] {
   // A storm repeats a few large messages, which share their copies.
   const hasText = new Map<unknown, boolean>();
   const carries = ({ value }: { readonly value: unknown }): boolean =>
     hasText.getOrInsertComputed(value, () => contains(value, text));
-  return facts.filter((fact): fact is Received | Returned => {
+  return facts.filter((fact): fact is ReceivedFact | ReturnedFact => {
     if (fact.node !== node) return false;
     if (fact.kind === 'received') return carries(fact.call);
     return fact.kind === 'returned' && fact.isInTime && carries(fact.reply);
@@ -93,7 +99,7 @@ export function describeHolders(moves: readonly Move[], value: string): Sentence
 }
 
 /** True if a crash discarded a write whose values were durable already. That loss explains nothing. */
-export function isHarmlessLoss(run: Facts, { node, entries, lostMs }: Wrote): boolean {
+export function isHarmlessLoss(run: Facts, { node, entries, lostMs }: DiskWriteFact): boolean {
   if (lostMs === undefined) return false;
   const durable = factsOf(run, 'wrote')
     .filter((write) => write.node === node && (write.durableMs ?? Infinity) <= lostMs)
@@ -105,6 +111,6 @@ export function isHarmlessLoss(run: Facts, { node, entries, lostMs }: Wrote): bo
 }
 
 /** Describes a write by its keys, and says whether a crash discarded it. */
-export function describeWrite(write: Wrote): Sentence {
+export function describeWrite(write: DiskWriteFact): Sentence {
   return asSentence(describeBatch(write));
 }

@@ -11,7 +11,7 @@ import { inVocabulary, type Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun, Finding } from '../suite/explainer.ts';
 import type { RunResult } from '../suite/run.ts';
 import type { Lab } from '../suite/types.ts';
-import { unbegunIn, withDeclaration, type Explanation, type Told } from '../suite/verdict.ts';
+import { unstartedWorkIn, withDeclaration, type Explanation, type StoredSentence } from '../suite/verdict.ts';
 import { cut, cutPhrase } from '../trace/bounded.ts';
 import { contradictedBy, type TraceEvent } from '../trace/event.ts';
 import { LineIndex } from '../trace/source-lines.ts';
@@ -44,7 +44,7 @@ interface Outline {
 export function explain(result: RunResult, run: FailedRun, lab: Lab): RunResult {
   const { verdict, trace = [] } = result;
   if (verdict.status === 'pass' || verdict.notImplemented === true) return result;
-  const isUnbegun = unbegunIn(verdict) !== undefined;
+  const isUnbegun = unstartedWorkIn(verdict) !== undefined;
 
   const { relevant, advisory, unrelated } = byRelevance(run, labFindings(run, lab), verdict.explanation);
   const allFindings = withGeneralFindings(run, lab, relevant);
@@ -125,7 +125,7 @@ function isSameFailure(a: Failure, b: Failure): boolean {
 }
 
 /** Puts a sentence into the lab's terms, such as "epoch" for "term", and limits its size. */
-function toStored(sentence: Sentence, { traceHints }: Lab): Told {
+function toStored(sentence: Sentence, { traceHints }: Lab): StoredSentence {
   const vocabulary = traceHints?.vocabulary;
   const phrase = vocabulary === undefined ? sentence : inVocabulary(sentence, vocabulary);
   return { message: cut(String(phrase)), phrase: cutPhrase(phrase) };
@@ -134,7 +134,7 @@ function toStored(sentence: Sentence, { traceHints }: Lab): Told {
 function explanationOf(
   { kind, property, atMs }: Failure,
   { firstMistake, lead }: Outline,
-  [opening, ...details]: readonly Told[],
+  [opening, ...details]: readonly StoredSentence[],
 ): Explanation | undefined {
   if (opening === undefined) return undefined;
   const place = firstMistake?.head ?? (lead?.decision && { event: lead.decision.event });

@@ -2,7 +2,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { FailedRun } from '../suite/explainer.ts';
 import type { Lead, Violation } from '../suite/verdict.ts';
-import type { Fact, Observed, Received, Returned, RunRecord, Stamp } from '../trace/record.ts';
+import type { Fact, ObservationFact, ReceivedFact, ReturnedFact, RunRecord, Stamp } from '../trace/record.ts';
 import { findPart } from './store/data.ts';
 
 /** The part of a run that most queries need. */
@@ -35,9 +35,11 @@ export function factsOf<Seen, Kind extends Fact['kind']>(
 export function observationsOf<Seen extends { readonly kind: string }, Kind extends Seen['kind']>(
   run: Facts<Seen>,
   kind: Kind,
-): Observed<Seen & { readonly kind: Kind }>[] {
-  const all: readonly Observed<Seen>[] = factsOf(run, 'seen');
-  return all.filter((fact): fact is Observed<Seen & { readonly kind: Kind }> => fact.seen.kind === kind);
+): ObservationFact<Seen & { readonly kind: Kind }>[] {
+  const all: readonly ObservationFact<Seen>[] = factsOf(run, 'seen');
+  return all.filter(
+    (fact): fact is ObservationFact<Seen & { readonly kind: Kind }> => fact.seen.kind === kind,
+  );
 }
 
 /** Returns the violation's lead if it's of this kind. */
@@ -49,7 +51,7 @@ export function leadOf<L extends Lead>(
 }
 
 /** Returns the message that reached a node at this instant. */
-export function messageAt(run: Facts, node: NodeId, atMs: number): Received | Returned | undefined {
+export function messageAt(run: Facts, node: NodeId, atMs: number): ReceivedFact | ReturnedFact | undefined {
   const isThen = (fact: Stamp): boolean => fact.atMs === atMs && fact.node === node;
   const request = factsOf(run, 'received').findLast(isThen);
   if (request !== undefined) return request;

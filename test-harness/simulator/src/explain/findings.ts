@@ -14,13 +14,13 @@ import { canBreakSafety } from './relevance.ts';
 import { brokenLog } from './store/broken-log.ts';
 import { swallowedErrors } from './swallowed.ts';
 import { heldLock } from './time/lock-holders.ts';
-import { lockedUp, stuckInBoot } from './time/locked-up.ts';
+import { lockFindings, stuckInBoot } from './time/lock-findings.ts';
 import { longestWaits } from './time/open-waits.ts';
 import { say } from './words.ts';
 
 /** Returns the findings of a lab's explainers, unless there is a cause that they don't look for. */
 export function labFindings(run: FailedRun, { explainers = [] }: Lab): Finding[] {
-  const causes = findingsBy(run, lockedUp, stuckInBoot, brokenLog);
+  const causes = findingsBy(run, lockFindings, stuckInBoot, brokenLog);
   const ofLab = findingsBy(run, ...explainers);
   if (causes.length === 0) return ofLab;
   // A server that is stuck, or whose log is broken, also breaks the lab's rules, but those aren't its bug.

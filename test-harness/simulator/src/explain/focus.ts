@@ -4,7 +4,7 @@ import type { Phrase } from '@lockstep/sentences';
 import type { Evidence, FailedRun } from '../suite/explainer.ts';
 import type { Focus } from '../suite/run.ts';
 import type { Occurrence } from '../suite/verdict.ts';
-import { textsIn } from '../trace/news.ts';
+import { textsIn } from '../trace/key-events.ts';
 import type { Fact } from '../trace/record.ts';
 import { withoutNumbers } from '../trace/repeated-steps.ts';
 

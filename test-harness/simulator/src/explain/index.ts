@@ -1,21 +1,21 @@
 /** Explains a failed run from its record. See "Explanations" in docs/architecture.md. */
 export type { Evidence, Explainer, FailedRun, Finding, Suspicion } from '../suite/explainer.ts';
-export type { EndedRun, Unbegun, UnbegunFinder } from '../suite/unbegun.ts';
+export type { EndedRun, UnstartedWork, UnstartedWorkFinder } from '../suite/unstarted-work.ts';
 export type { Amount, Lead, LostValue, Stall } from '../suite/verdict.ts';
 export { labelOf } from '../suite/verdict.ts';
 export { detailOf } from '../trace/detail.ts';
 export { firstOfEach, nonEmptyGroups } from '../trace/groups.ts';
 export type {
-  Applied,
+  AppliedFact,
   Fact,
-  Observed,
-  Received,
-  Replied,
-  Returned,
-  Sent,
+  ObservationFact,
+  ReceivedFact,
+  RepliedFact,
+  ReturnedFact,
+  SentFact,
   Stamp,
-  Used,
-  Wrote,
+  DeviceCallFact,
+  DiskWriteFact,
 } from '../trace/record.ts';
 export {
   describeCall,
@@ -63,8 +63,8 @@ export { describeSession } from './store/identity.ts';
 export { explainPending, nameOf, pendingOperations, recentMs, slowOperation } from './store/requests.ts';
 export { describeSnapshot, explainAnomaly, explainNamed } from './store/results.ts';
 export { describeRestore, explainAnswer, explainDivergence, restoresOf } from './store/servers.ts';
-export { keysOf, StoreRun, type Abandoned, type Operation } from './store/store-run.ts';
-export { slowRequest, type Timed } from './time/critical-path.ts';
+export { keysOf, StoreRun, type AbandonEvent, type Operation } from './store/store-run.ts';
+export { slowRequest, type TimedSpan } from './time/critical-path.ts';
 export { contains, fieldsOf, membersOf, quote, quoteBriefly, shapeOf } from './values.ts';
 export { MAX_STEPS, whyPath } from './path/path.ts';
 export { LineIndex } from '../trace/source-lines.ts';

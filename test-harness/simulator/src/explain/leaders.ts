@@ -5,7 +5,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import { formatMs } from '../text/index.ts';
-import type { Returned, Stamp } from '../trace/record.ts';
+import type { ReturnedFact, Stamp } from '../trace/record.ts';
 import { firstOfEach } from '../trace/groups.ts';
 import { say } from './words.ts';
 import { factsOf, roleAt, rolesOf, type Facts, type Role } from './facts.ts';
@@ -40,7 +40,7 @@ export function lastConfirmation(
   run: Facts,
   group: readonly NodeId[],
   { node, atMs }: Moment,
-): Returned | undefined {
+): ReturnedFact | undefined {
   const replies = factsOf(run, 'returned').filter((reply) => {
     const hasArrived = reply.node === node && reply.isInTime && reply.atMs <= atMs;
     return hasArrived && group.includes(reply.call.to);

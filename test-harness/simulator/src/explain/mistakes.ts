@@ -2,10 +2,10 @@
  * Separates the mistakes that can have caused a failure from the others. Code with one bug often has a second. If two
  * leaders were elected, a wrong commit index on a third server isn't the cause, so the report only mentions it.
  */
-import { worded, type Sentence } from '@lockstep/sentences';
+import { withPhrase, type Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun, Finding } from '../suite/explainer.ts';
 import { propertyOf } from '../suite/properties.ts';
-import { unbegunIn, type Explanation, type Property } from '../suite/verdict.ts';
+import { unstartedWorkIn, type Explanation, type Property } from '../suite/verdict.ts';
 import { textOf } from '../suite/words.ts';
 import { describeMessage } from './calls.ts';
 import { messageAt } from './facts.ts';
@@ -56,7 +56,7 @@ function isUnrelated(
   ruledOutTitles: readonly string[],
 ): boolean {
   // Work that isn't begun explains any failure.
-  if (unbegunIn({ explanation: advisory }) !== undefined) return false;
+  if (unstartedWorkIn({ explanation: advisory }) !== undefined) return false;
   // A broken invariant doesn't say what used up a limit. The profile does.
   if (run.violation.kind === 'budget' && advisory.kind === 'safety') return true;
   if (ruledOutTitles.includes(advisory.property)) return true;
@@ -90,7 +90,7 @@ function mistakeOfJudge(run: FailedRun, advisory: Explanation): Mistake {
   // An advisory judge sees only a node's state, and not the message that changed it.
   const trigger = atMs < run.endMs ? messageAt(run, node, atMs) : undefined;
   const finding = { evidence: [trigger && { at: trigger, sentence: describeMessage(trigger) }] };
-  const summary = textOf(worded(message, phrase));
+  const summary = textOf(withPhrase(message, phrase));
   return { finding, summary, head, declared: propertyOf(advisory) };
 }
 

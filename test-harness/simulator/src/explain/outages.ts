@@ -4,7 +4,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Finding } from '../suite/explainer.ts';
 import { formatMs } from '../text/index.ts';
 import { nonEmptyGroups } from '../trace/groups.ts';
-import type { Changed, Cut } from '../trace/record.ts';
+import type { LifecycleFact, Cut } from '../trace/record.ts';
 import { factsOf, listNodes, perRun, type Facts } from './facts.ts';
 import { say } from './words.ts';
 
@@ -45,12 +45,12 @@ export const outagesOf: (run: Facts) => readonly Outage[] = perRun(({ facts }) =
   return outages;
 });
 
-function isFaultOrRecovery(fact: Facts['facts'][number]): fact is Changed | Cut {
+function isFaultOrRecovery(fact: Facts['facts'][number]): fact is LifecycleFact | Cut {
   return ['cut', 'crash', 'pause', 'boot', 'resume'].includes(fact.kind);
 }
 
 /** Returns the outages of a node's links, or of its process, that hold after a fact. */
-function outagesAfter(fact: Changed | Cut): Outage[] {
+function outagesAfter(fact: LifecycleFact | Cut): Outage[] {
   const { node, atMs } = fact;
   const fromNowOn = { node, fromMs: atMs, toMs: Infinity };
   if (fact.kind === 'cut') {

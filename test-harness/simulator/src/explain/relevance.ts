@@ -2,7 +2,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { FailedRun, Finding } from '../suite/explainer.ts';
 import type { Occurrence, Stall } from '../suite/verdict.ts';
-import type { Sent } from '../trace/record.ts';
+import type { SentFact } from '../trace/record.ts';
 import { leadOf } from './facts.ts';
 
 /**
@@ -38,7 +38,9 @@ function nodesNamedBy(run: FailedRun): (NodeId | undefined)[] {
 }
 
 /** A message involves both of its ends. */
-function nodesOf(step: (Occurrence & { readonly to?: NodeId; readonly call?: Sent }) | undefined): NodeId[] {
+function nodesOf(
+  step: (Occurrence & { readonly to?: NodeId; readonly call?: SentFact }) | undefined,
+): NodeId[] {
   if (step === undefined) return [];
   const { node, to, call } = step;
   return [node, to, call?.node, call?.to].filter((end): end is NodeId => Boolean(end));

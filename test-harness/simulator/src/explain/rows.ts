@@ -2,7 +2,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun, Finding } from '../suite/explainer.ts';
 import { formatMs } from '../text/index.ts';
-import type { Fact, Origin, Sent, Stamp } from '../trace/record.ts';
+import type { Fact, Origin, SentFact, Stamp } from '../trace/record.ts';
 import { lineBeside, type LineIndex } from '../trace/source-lines.ts';
 import { senderOf, withSender } from './follow/step.ts';
 import type { Mistake } from './mistakes.ts';
@@ -114,7 +114,7 @@ function withTime(what: Sentence, { at, line }: Evidence, isMinor: boolean): Sen
 }
 
 /** Returns the request that a row is about, if the row is about its sending, its arrival or its handler's reply. */
-function requestOf(at: NonNullable<Evidence['at']> | Fact): Sent | undefined {
+function requestOf(at: NonNullable<Evidence['at']> | Fact): SentFact | undefined {
   if (!('kind' in at)) return undefined;
   if (at.kind === 'sent') return at;
   return at.kind === 'received' || at.kind === 'replied' ? at.call : undefined;

@@ -1,7 +1,7 @@
 /* Finds errors that the code hid from itself. A `catch` around an RPC also catches a `TypeError` on its reply. */
 import type { Evidence, FailedRun, Finding } from '../suite/explainer.ts';
 import { firstOfEach } from '../trace/groups.ts';
-import type { Caught } from '../trace/record.ts';
+import type { CaughtErrorFact } from '../trace/record.ts';
 import { LineIndex } from '../trace/source-lines.ts';
 import { factsOf } from './facts.ts';
 import { say } from './words.ts';
@@ -38,12 +38,12 @@ export function swallowedErrors(run: FailedRun<unknown>): Finding[] {
 }
 
 /** Returns the student's line that threw an error. If the stack has none, the line that caught it stands in. */
-function throwingLine({ stack, line }: Caught, index: LineIndex): number {
+function throwingLine({ stack, line }: CaughtErrorFact, index: LineIndex): number {
   const [, file, lineNumber] = FIRST_FRAME.exec(stack()) ?? [];
   return file === undefined ? line : index.idOf({ file, line: Number(lineNumber) });
 }
 
-function describeCaught(exception: Caught, index: LineIndex): Evidence {
+function describeCaught(exception: CaughtErrorFact, index: LineIndex): Evidence {
   const { node, atMs, error, reason, line: catchingLine } = exception;
   const id = throwingLine(exception, index);
   const line = { id, name: index.nameOf(id) };

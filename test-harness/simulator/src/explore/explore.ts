@@ -2,8 +2,8 @@ import type { RunResult } from '../suite/run.ts';
 import type { Draw } from '../suite/types.ts';
 import { SeedChooser, SITE } from '../world/chooser.ts';
 import { makeDraw } from '../world/draw.ts';
-import { crashesOf, deviationsOf, mutate, rivalriesOf } from './neighbours.ts';
-import { CALM, deviationsIn } from './schedule.ts';
+import { crashesOf, deviationsOf, mutate, timeoutCollisionsOf } from './neighbours.ts';
+import { FAULT_FREE_SCHEDULE, deviationsIn } from './schedule.ts';
 import type { Schedule } from './schedule.ts';
 
 /** The number of schedules that are run together. */
@@ -28,7 +28,7 @@ export interface ExploreOptions {
 }
 
 /** A schedule that violates a property. */
-export interface Found {
+export interface FailingSchedule {
   readonly schedule: Schedule;
   readonly result: RunResult;
 }
@@ -45,7 +45,7 @@ export interface ExploreReport {
    * crash.
    */
   readonly deviations: number;
-  readonly found: readonly Found[];
+  readonly found: readonly FailingSchedule[];
   /** True if the budget ran out. Otherwise every reachable schedule was run. */
   readonly isCut: boolean;
 }
@@ -82,7 +82,7 @@ class Exploration {
   readonly #tried = new Set<string>();
   readonly #classes = new Set<string>();
   readonly #known: Known[] = [];
-  readonly #found: Found[] = [];
+  readonly #found: FailingSchedule[] = [];
   /** The starting points of the random walks: the fault-free run, and the runs in which timeouts collide. */
   #roots: readonly Known[] = [];
   #schedules = 0;
@@ -113,12 +113,12 @@ class Exploration {
   }
 
   async start(): Promise<void> {
-    await this.#run([CALM]);
+    await this.#run([FAULT_FREE_SCHEDULE]);
     const [calm] = this.#known;
     if (calm === undefined) return;
     await this.#run(crashesOf(calm.schedule, calm.result));
     await this.#run(deviationsOf(calm.schedule, calm.result));
-    await this.#run(rivalriesOf(calm.schedule, calm.result));
+    await this.#run(timeoutCollisionsOf(calm.schedule, calm.result));
     this.#roots = [calm, ...this.#known.filter(({ schedule }) => isRivalry(schedule))];
     for (let idle = 0; idle < IDLE_BATCHES && !this.#isOver;) {
       const batch = Array.from({ length: BATCH }, () => this.#sample());

@@ -30,7 +30,7 @@ export function crashesOf(schedule: Schedule, result: RunResult): Schedule[] {
  * Returns schedules in which one node, a pair of nodes, or all nodes get the shortest possible first timeout.
  * Otherwise timeouts would collide in only about one run in a thousand.
  */
-export function rivalriesOf(schedule: Schedule, result: RunResult): Schedule[] {
+export function timeoutCollisionsOf(schedule: Schedule, result: RunResult): Schedule[] {
   const first = new Map<string, string>();
   for (const { site } of choicesOf(result, (name) => name.startsWith('random:'))) {
     const node = site.split(':')[1] ?? '';

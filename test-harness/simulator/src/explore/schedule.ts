@@ -30,7 +30,7 @@ export interface CrashPoint {
 }
 
 /** Nothing crashes, and no message is delayed. */
-export const CALM: Schedule = { plan: { crashes: [] }, overrides: {} };
+export const FAULT_FREE_SCHEDULE: Schedule = { plan: { crashes: [] }, overrides: {} };
 
 /** Returns the overrides for a schedule. Any message that the schedule doesn't mention arrives on time. */
 export function overridesOf({ overrides }: Schedule): Readonly<Record<string, number>> {

@@ -23,7 +23,7 @@ export interface SearchRun {
 }
 
 /** A run that showed a new feature, and that the search saves for mutation. */
-export interface KeptRun extends SearchRun {
+export interface CorpusRun extends SearchRun {
   /** The choices that made up its plan. */
   readonly drawn: readonly Choice[];
   /** The features that no earlier run had shown. See `Exploration.features`. */
@@ -37,7 +37,7 @@ export interface SearchState {
   readonly runs: number;
   /** The number of runs that showed a new feature. `kept` has the latest of them. */
   readonly news: number;
-  readonly kept: readonly KeptRun[];
+  readonly kept: readonly CorpusRun[];
   /** Every feature seen so far, with the number of runs that showed it. */
   readonly features: readonly (readonly [feature: number, runs: number])[];
 }
@@ -112,7 +112,12 @@ export async function search<Result extends RunResult>(
 }
 
 /** Repeats a saved run's plan with a new seed, and moves some of its sizes close to constants from the code. */
-function aimed(draw: Draw, { test, drawn }: KeptRun, constants: readonly number[], seed: string): SearchRun {
+function aimed(
+  draw: Draw,
+  { test, drawn }: CorpusRun,
+  constants: readonly number[],
+  seed: string,
+): SearchRun {
   return { test, seed, overrides: { ...valuesOf(drawn), ...aimAt(draw, drawn.filter(isAim), constants) } };
 }
 
@@ -124,7 +129,7 @@ function valuesOf(choices: readonly Choice[]): Readonly<Record<string, number>> 
 function next(
   draw: Draw,
   tests: readonly string[],
-  kept: readonly KeptRun[],
+  kept: readonly CorpusRun[],
   features: ReadonlyMap<number, number>,
   seed: string,
 ): SearchRun {
@@ -157,8 +162,8 @@ function changedValue(draw: Draw, choice: Choice): number {
 }
 
 /** Picks the run with the rarest feature. Shorter runs are preferred, because they are cheaper to try. */
-function rarest(runs: readonly KeptRun[], features: ReadonlyMap<number, number>): KeptRun {
-  const price = ({ news, events }: KeptRun): number =>
+function rarest(runs: readonly CorpusRun[], features: ReadonlyMap<number, number>): CorpusRun {
+  const price = ({ news, events }: CorpusRun): number =>
     events * Math.min(...news.map((feature) => features.get(feature) ?? 0));
   return runs.reduce((best, run) => (price(run) < price(best) ? run : best));
 }
@@ -166,8 +171,8 @@ function rarest(runs: readonly KeptRun[], features: ReadonlyMap<number, number>)
 /** Returns the tail of another plan for the same test. */
 function tailOf(
   draw: Draw,
-  kept: readonly KeptRun[],
-  { test, drawn }: KeptRun,
+  kept: readonly CorpusRun[],
+  { test, drawn }: CorpusRun,
 ): Readonly<Record<string, number>> {
   const others = kept.filter((other) => other.test === test);
   const from = draw.integer(0, drawn.length);

@@ -10,7 +10,7 @@ import { contradictsSchema, phraseSchema } from './phrase-schema.ts';
 import type { TraceEvent, WhyStep } from '../trace/event.ts';
 import type { RunResult } from '../suite/run.ts';
 import { propertyOf } from '../suite/properties.ts';
-import { nodesOf, selectNews } from '../trace/news.ts';
+import { nodesOf, selectKeyEvents } from '../trace/key-events.ts';
 import { condensedStates } from '../trace/condensed-states.ts';
 import { clearingEvents } from '../trace/empty-replies.ts';
 import { packetOf } from '../trace/packets.ts';
@@ -308,7 +308,7 @@ function recordingOf(
   phrases: Phrases,
 ): Pick<Failure, 'trace' | 'states' | 'phrases' | 'lines' | 'film'> {
   if (trace === undefined) return { trace: null };
-  const chosen = new Set([...selectNews(trace), ...why].map(({ sequence }) => sequence));
+  const chosen = new Set([...selectKeyEvents(trace), ...why].map(({ sequence }) => sequence));
   // A step may name a message that it sent in vain, and the page draws that message.
   for (const { node, atUs } of why) {
     const lost = trace.find((one) => one.kind === 'lost' && one.atUs === atUs && one.node === node);

@@ -16,11 +16,11 @@ export { excessInRun, FIRST_ISSUE_ONLY, RUN_FILE_LIMITS } from './run-file-limit
 export { upgradeBoundName } from '../migrations/bound-names.ts';
 export { upgradeViolation, type StoredViolation } from '../migrations/violation.ts';
 export { BROKEN_LOG, expectationOf, headline, propertyOf } from '../suite/properties.ts';
-export { describeFailure, firstMistake, MAX_SUMMARY_WORDS, toldBy } from './report.ts';
-export type { FailureReport, Reported, ReportRow } from './report.ts';
+export { describeFailure, firstMistake, MAX_SUMMARY_WORDS, toStoredSentence } from './report.ts';
+export type { FailureReport, ReportInput, ReportRow } from './report.ts';
 export type { Profile, ProfileRow } from './profile.ts';
 export { allWithShortNames, withShortNames } from './short-names.ts';
-export { labelOf, unbegunIn, type Told } from '../suite/verdict.ts';
+export { labelOf, unstartedWorkIn, type StoredSentence } from '../suite/verdict.ts';
 export { filmSchema } from './film-schema.ts';
 export { textsOfFilm } from '../picture/film.ts';
 export { historySchema } from './history-schema.ts';

@@ -1,5 +1,5 @@
-import { worded, type Phrase, type Sentence, type Value } from '@lockstep/sentences';
-import type { Explanation, Told } from '../suite/verdict.ts';
+import { withPhrase, type Phrase, type Sentence, type Value } from '@lockstep/sentences';
+import type { Explanation, StoredSentence } from '../suite/verdict.ts';
 import { isPhrase } from '../trace/bounded.ts';
 
 /** The calls, writes, keys or waits of one kind. */
@@ -26,7 +26,7 @@ export interface Profile {
 }
 
 /** True for the sentence that holds a profile. */
-export function isProfile({ phrase }: Told): boolean {
+export function isProfile({ phrase }: StoredSentence): boolean {
   return phrase?.id === 'profile/table';
 }
 
@@ -39,7 +39,7 @@ export function profileIn(
   if (values === undefined) return undefined;
   const textOf = (told: Value | undefined): string => {
     const [text, phrase] = listOf(told);
-    return typeof text === 'string' ? show(worded(text, isPhrase(phrase) ? phrase : undefined)) : '';
+    return typeof text === 'string' ? show(withPhrase(text, isPhrase(phrase) ? phrase : undefined)) : '';
   };
   const rowOf = ({ values: { cells, note, line, events, series } }: Phrase): ProfileRow => ({
     cells: listOf(cells).map(textOf),

@@ -1,5 +1,10 @@
-import { worded, type Sentence } from '@lockstep/sentences';
-import { unbegunIn, type Explanation, type Labeled, type Told } from '../suite/verdict.ts';
+import { withPhrase, type Sentence } from '@lockstep/sentences';
+import {
+  unstartedWorkIn,
+  type Explanation,
+  type ViolationLabelParts,
+  type StoredSentence,
+} from '../suite/verdict.ts';
 import { say as sayWorld } from '../suite/words.ts';
 import { firstSentence, visibleText } from '../text/index.ts';
 import { isPhrase } from '../trace/bounded.ts';
@@ -13,18 +18,18 @@ import { withShortNames } from './short-names.ts';
 export const MAX_SUMMARY_WORDS = 30;
 
 /** A failed run's verdict, or a grader's record of one. */
-export interface ReportedVerdict extends Labeled {
+export interface ReportedVerdict extends ViolationLabelParts {
   readonly kind: string;
   readonly message: string;
-  readonly phrase?: Told['phrase'] | undefined;
+  readonly phrase?: StoredSentence['phrase'] | undefined;
   readonly atMs?: number | undefined;
   readonly stack?: string | undefined;
   readonly explanation?: Explanation | undefined;
-  readonly doubt?: Told | undefined;
+  readonly doubt?: StoredSentence | undefined;
 }
 
 /** What a report is made from. A failure file will do. */
-export interface Reported extends Partial<Pick<Failure, 'threw' | 'circumstances' | 'traceHash'>> {
+export interface ReportInput extends Partial<Pick<Failure, 'threw' | 'circumstances' | 'traceHash'>> {
   readonly verdict: ReportedVerdict;
   readonly lines?: Pick<SourceLines, 'cited'> | undefined;
   /** Without the seed, tokens don't get their numbers. */
@@ -88,7 +93,7 @@ export function firstMistake({ property, atMs, explanation }: Explained): Explan
  * @param say translates a text.
  */
 export function describeFailure(
-  { verdict, seed, threw, circumstances = [], traceHash, lines }: Reported,
+  { verdict, seed, threw, circumstances = [], traceHash, lines }: ReportInput,
   say: (text: string | Sentence) => string = String,
 ): FailureReport {
   const show = (text: string | Sentence): string => withShortNames(visibleText(say(text)), seed);
@@ -111,7 +116,7 @@ export function describeFailure(
     .map((told) => rowOf(told, show));
   const isThrowShown = [mistake, ...evidence].some((one) => one?.atMs === threw?.atMs);
   // The violation's further sentences are about the symptom, and would lead away from a known cause.
-  const isUnbegun = unbegunIn(verdict) !== undefined;
+  const isUnbegun = unstartedWorkIn(verdict) !== undefined;
   const isCauseKnown =
     isUnbegun || rule !== undefined || (mistake !== undefined && verdict.kind !== 'safety');
   const isRetold = verdict.phrase?.id === NOT_LINEARIZABLE;
@@ -125,7 +130,7 @@ export function describeFailure(
     ...(isCauseKnown || isRetold ? [] : remarks).map((text) => ({ text })),
     ...evidence,
     ...[...circumstances, ...(verdict.doubt ? [verdict.doubt] : [])].map(({ message, phrase }) => ({
-      text: show(worded(message, phrase)),
+      text: show(withPhrase(message, phrase)),
     })),
   ];
   const dated = rows
@@ -133,7 +138,7 @@ export function describeFailure(
     .sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0) || Number(a.isViolation ?? 0) - Number(b.isViolation ?? 0));
   const isBare = verdict.kind === 'safety' && opening === undefined && rest.length === 0;
   const expected = isBare ? expectationOf(verdict) : undefined;
-  const demand = rule === undefined ? expected : worded(rule.message, rule.phrase);
+  const demand = rule === undefined ? expected : withPhrase(rule.message, rule.phrase);
   // After a timeout, the stack lists the blocked goroutines. A busy loop keeps waking up, so it's never a long wait.
   const isListed =
     verdict.kind === 'liveness' &&
@@ -157,33 +162,33 @@ export function describeFailure(
 }
 
 /** A busy loop alone may only be polling. If goroutines on the same node wait for a lock, it's the place to look. */
-function blockingLoop({ stack = '' }: ReportedVerdict): Told | undefined {
+function blockingLoop({ stack = '' }: ReportedVerdict): StoredSentence | undefined {
   const blocked = [...stack.matchAll(/^(\S+): \d+ × \[sync\.\w+\.R?Lock\]/gm)].map(([, node]) => node);
   for (const [, node = '', place = ''] of stack.matchAll(
     /^(\S+): \d+ × \[busy loop\]\n {2}at \S+ \((\S+)\)$/gm,
   ))
-    if (blocked.includes(node)) return toldBy(sayWorld('busy loop', { node, place }));
+    if (blocked.includes(node)) return toStoredSentence(sayWorld('busy loop', { node, place }));
   return undefined;
 }
 
 /** Converts a sentence for a file or a page. */
-export function toldBy(sentence: Sentence): Told {
+export function toStoredSentence(sentence: Sentence): StoredSentence {
   return { message: String(sentence), phrase: { id: sentence.id, values: sentence.values } };
 }
 
-function rowOf({ message, phrase }: Told, show: (text: string | Sentence) => string): ReportRow {
+function rowOf({ message, phrase }: StoredSentence, show: (text: string | Sentence) => string): ReportRow {
   const { atMs, at, what, line: id, minor, order } = phrase?.values ?? {};
   const line = typeof id === 'number' && id > 0 ? id : undefined;
   const isDated = phrase?.id === 'explain/dated' && typeof at === 'string' && message.startsWith(`${at}: `);
   if (isDated && typeof atMs === 'number' && isPhrase(what))
     return {
-      text: asSentence(show(worded(message.slice(`${at}: `.length), what))),
+      text: asSentence(show(withPhrase(message.slice(`${at}: `.length), what))),
       atMs,
       line,
       ...(minor === 1 && { isMinor: true }),
     };
   return {
-    text: asSentence(show(worded(message, phrase))),
+    text: asSentence(show(withPhrase(message, phrase))),
     line,
     ...(typeof order === 'number' && { order }),
   };
@@ -197,10 +202,12 @@ function describeThrow({ node, times, message }: NonNullable<Failure['threw']>):
 function plainly({ message, phrase }: Message): string | Sentence {
   const { key = '', why } = phrase?.values ?? {};
   if (phrase?.id !== NOT_LINEARIZABLE || !isPhrase(why) || why.id.endsWith('/no order'))
-    return worded(message, phrase);
+    return withPhrase(message, phrase);
   const start = String(sayWorld('linearizability/broken', { key, why: '' }));
   // The stored English may have another wording than today's sentence.
-  return message.startsWith(start) ? worded(message.slice(start.length), why) : worded(message, phrase);
+  return message.startsWith(start)
+    ? withPhrase(message.slice(start.length), why)
+    : withPhrase(message, phrase);
 }
 
 /** Splits a sentence that is too long to open a report, at a colon or a semicolon if it has one. */

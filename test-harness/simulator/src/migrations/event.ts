@@ -1,6 +1,6 @@
 import type { Phrase } from '@lockstep/sentences';
 import type { TraceEvent } from '../trace/event.ts';
-import { endsOf, sayRpc, type Loss } from '../trace/rpc.ts';
+import { endsOf, describeRpc, type Loss } from '../trace/rpc.ts';
 
 /*
  * The first three releases stored most events as English text only. This file recovers their data, and is the only
@@ -38,7 +38,7 @@ function parseMessage(kind: TraceEvent['kind'], text: string, message: string): 
   const [, method = '', reply, error, body = ''] =
     /^([^ ]*)(?:( reply)(?: ([a-z]+(?:-[a-z]+)*):(?= ))?(?= |$))? ?(.*)$/s.exec(content) ?? [];
   const loss: Loss = why === 'cut off' ? why : why.endsWith(' is down') ? 'is down' : 'lost';
-  const { id, values } = sayRpc({
+  const { id, values } = describeRpc({
     method,
     isReply: reply !== undefined,
     body,

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Arrival } from '../suite/arrival.ts';
 import type { ScriptWorld } from '../suite/types.ts';
-import type { Scene, SingleFault } from './single-faults.ts';
+import type { FaultContext, SingleFault } from './single-faults.ts';
 
 /*
  * Under random faults, the next fault or request often repairs the damage of the last one before a test looks. Here a
@@ -10,16 +10,16 @@ import type { Scene, SingleFault } from './single-faults.ts';
  */
 
 /** The situation that tests with {@link aimFaults} report. */
-export const AIMED =
+export const SINGLE_FAULT_SITUATION =
   'a single fault hit one kind of message or write, and nothing else happened until the check';
 
 /** How often the script checks whether an episode is over. */
-const LOOK_MS = 5;
+const POLL_MS = 5;
 /** Enough for a few performances. */
 const KEPT_REQUESTS = 16;
 
 /** One performance of an episode. */
-export interface Performance {
+export interface EpisodeRun {
   /** Names a machine's part, such as `leader`. No fault aims at a machine without a part, or its messages. */
   roleOf(node: NodeId): string | undefined;
   /** Starts the work. */
@@ -33,8 +33,8 @@ export interface Performance {
 /** How a lab runs {@link aimFaults}. */
 export interface AimOptions {
   /** Brings a healthy system to the start of the episode. */
-  prepare(): Promise<Performance>;
-  readonly groupOf: Scene['groupOf'];
+  prepare(): Promise<EpisodeRun>;
+  readonly groupOf: FaultContext['groupOf'];
   /** Selects the events of the code under test. Default: all. */
   isOwn?(event: Arrival): boolean;
   /** Each of these hits every kind of event that it fits, as far as `trials` allows. They come first, in order. */
@@ -122,7 +122,7 @@ class Episode {
     return injected !== undefined;
   }
 
-  #targetOf(event: Arrival, performance: Performance): string | undefined {
+  #targetOf(event: Arrival, performance: EpisodeRun): string | undefined {
     const roles = [event.node, event.from ?? event.node].map((node) => performance.roleOf(node));
     if (roles.includes(undefined) || this.#options.isOwn?.(event) === false) return undefined;
     return `${roles.join()} ${event.kind}`;
@@ -164,6 +164,6 @@ class Episode {
 
   async #waitFor(condition: () => boolean, withinMs: number): Promise<void> {
     const deadline = this.#world.now + withinMs;
-    while (!condition() && this.#world.now < deadline) await this.#world.sleep(LOOK_MS);
+    while (!condition() && this.#world.now < deadline) await this.#world.sleep(POLL_MS);
   }
 }

@@ -21,7 +21,7 @@ const ATTEMPTS = 2;
 /** Long enough for a deposed leader to send a heartbeat, and so learn of the later term. */
 const STEP_DOWN_MS = 150;
 /** A round stops waiting after this many arrivals for each server of its majority. */
-const MOST_ARRIVALS = 30;
+const MAX_ARRIVALS = 30;
 
 /** Returns the leader of the latest term among these servers. */
 export function leaderAmong(servers: readonly NodeId[], workload: Workload): NodeId | undefined {
@@ -87,7 +87,7 @@ export class RoundWork {
     this.#look();
     if (this.#round.awaits === 'next write' && wasIdle && this.#isWriting(arrival.node))
       this.#lastArrival ??= this.#arrivals + this.#round.arrivals;
-    if (this.#arrivals >= (this.#lastArrival ?? MOST_ARRIVALS * this.#majority.length)) this.#end();
+    if (this.#arrivals >= (this.#lastArrival ?? MAX_ARRIVALS * this.#majority.length)) this.#end();
   }
 
   #isWriting(node: NodeId): boolean {

@@ -32,7 +32,7 @@ const IN_FLIGHT_MS = 1;
 /** Long enough for a server to accept a request, but not for a message to arrive. */
 const ACCEPT_MS = 0.04;
 /** The most messages that are late at a time. */
-const MOST_LATE = 12;
+const MAX_LATE = 12;
 /** If a member is paused or its write takes longer than `STALL_MS`, a round lasts at most `SHORT_MS`. */
 const STALL_MS = 1000;
 const SHORT_MS = 160;
@@ -208,7 +208,7 @@ class Player {
   #keep(arrival: Arrival, { kind, rounds = 0 }: RoundFault): void {
     const { node, from = '' } = arrival;
     const { servers } = this.#options;
-    if (!servers.includes(from) || !servers.includes(node) || this.#late.length >= MOST_LATE) return;
+    if (!servers.includes(from) || !servers.includes(node) || this.#late.length >= MAX_LATE) return;
     // Otherwise heartbeats would take all the places.
     if (kind === 'duplicate' && this.#late.some((other) => other.kind === arrival.kind)) return;
     const deliver = kind === 'delay' ? arrival.hold() : arrival.copy();

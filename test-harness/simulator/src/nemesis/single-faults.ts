@@ -4,7 +4,7 @@ import type { ScriptWorld } from '../suite/types.ts';
 import { cut, mend } from './cuts.ts';
 
 /** An event that a fault is aimed at, as the fault sees it. */
-export interface Scene {
+export interface FaultContext {
   readonly world: ScriptWorld;
   readonly event: Arrival;
   /** Returns the servers that replicate with this one, including itself. It's empty for a client, which never fails. */
@@ -23,8 +23,8 @@ export interface Scene {
 export interface SingleFault {
   /** Keeps the event's message from its node. Otherwise the fault comes right after the node has handled it. */
   readonly holds?: true;
-  fits(event: Arrival, groupOf: Scene['groupOf']): boolean;
-  inject(scene: Scene): Promise<void> | void;
+  fits(event: Arrival, groupOf: FaultContext['groupOf']): boolean;
+  inject(scene: FaultContext): Promise<void> | void;
 }
 
 type Victim = 'receiver' | 'sender';
@@ -36,7 +36,7 @@ function victimOf({ node, from }: Arrival, victim: Victim): NodeId | undefined {
 /** Makes a fault that happens to one end of a message, or to the server whose write has finished. */
 function atServer(
   victim: Victim,
-  inject: (scene: Scene, server: NodeId) => Promise<void> | void,
+  inject: (scene: FaultContext, server: NodeId) => Promise<void> | void,
 ): SingleFault {
   return {
     fits(event, groupOf) {

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { AwaitedEvent, MetEvent } from '../suite/awaited.ts';
+import type { AwaitedEvent, MatchedEvent } from '../suite/awaited.ts';
 import type { Draw, ScriptWorld } from '../suite/types.ts';
 import { drawEach } from '../draws/drawn.ts';
 import type { Drawn } from '../draws/drawn.ts';
@@ -24,27 +24,27 @@ const STRIKES = {
 } as const;
 
 /** See {@link STRIKES}. */
-export type Strike = Drawn<typeof STRIKES>;
+export type EventFault = Drawn<typeof STRIKES>;
 
 /** A fault is skipped if its event doesn't happen within this time, which is longer than an election. */
 const WITHIN_MS = 700;
 
 /** The faults that hold a message back and deliver it later. */
-const KEEPS: Partial<Record<Strike['fault'], Pick<AwaitedEvent, 'keeps'>>> = {
+const KEEPS: Partial<Record<EventFault['fault'], Pick<AwaitedEvent, 'keeps'>>> = {
   hold: { keeps: 'it' },
   again: { keeps: 'a copy' },
 };
 
 /** Draws strikes. */
-export function drawStrikes(draw: Draw, count: number): readonly Strike[] {
+export function drawEventFaults(draw: Draw, count: number): readonly EventFault[] {
   return Array.from({ length: count }, () => drawEach(draw, STRIKES));
 }
 
 /** Injects the faults one after another at events on these servers, and undoes them all at the end. */
-export async function strikeEvents(
+export async function injectEventFaults(
   world: ScriptWorld,
   servers: readonly NodeId[],
-  strikes: readonly Strike[],
+  strikes: readonly EventFault[],
 ): Promise<void> {
   let lasting: { readonly until: number; readonly end: () => void }[] = [];
   const endAll = (at: number): void => {
@@ -62,9 +62,9 @@ export async function strikeEvents(
 /** Starts a fault and returns a function that ends it. */
 function begin(
   world: ScriptWorld,
-  { node, from = node, release }: MetEvent,
-  fault: Strike['fault'],
-  whom: Strike['whom'],
+  { node, from = node, release }: MatchedEvent,
+  fault: EventFault['fault'],
+  whom: EventFault['whom'],
   lasts: number,
 ): () => void {
   const victim = whom === 'sender' ? from : node;

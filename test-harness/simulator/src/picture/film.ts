@@ -2,13 +2,13 @@ import type { NodeId } from '@lockstep/api';
 import { inVocabulary, Sentence, type Vocabulary } from '@lockstep/sentences';
 import { cut } from '../trace/bounded.ts';
 import { Phrases } from '../trace/phrases.ts';
-import type { Fact, Replied, Sent } from '../trace/record.ts';
-import { gistOf } from './gist.ts';
+import type { Fact, RepliedFact, SentFact } from '../trace/record.ts';
+import { summarizeMessage } from './message-summary.ts';
 import type { Painter, Picture, Scene } from './painter.ts';
-import type { Film, Frame, Machine, News, Piece, Story, Tone } from './parts.ts';
+import type { Film, Frame, Machine, PlaygroundNotice, Piece, Story, Tone } from './parts.ts';
 
 /** A run with more pictures keeps its last ones, those of its important moments, and an even sample of the rest. */
-const MOST_FRAMES = 300;
+const MAX_FRAMES = 300;
 
 /** The maximum length of a text in a picture. */
 export const MAX_CAPTION = 200;
@@ -27,7 +27,7 @@ export interface FilmedRun extends Pick<Scene, 'nodes' | 'servers' | 'settings' 
 /** Makes the film of a run, and adds its texts to `phrases`. */
 export function filmOf(run: FilmedRun, picture: Picture<never>, phrases: Phrases): Film & Story {
   const moments = run.isPlayed ? [] : [...new Studio(run, picture, new Phrases()).changes()];
-  const kept = moments.length > MOST_FRAMES ? sampleOf(moments, run.importantUs()) : undefined;
+  const kept = moments.length > MAX_FRAMES ? sampleOf(moments, run.importantUs()) : undefined;
   const studio = new Studio(run, picture, phrases);
   const frames: Frame[] = [];
   for (const atUs of studio.changes()) {
@@ -48,9 +48,9 @@ export function filmOf(run: FilmedRun, picture: Picture<never>, phrases: Phrases
 }
 
 function sampleOf(moments: readonly number[], importantUs: readonly number[]): Set<number | undefined> {
-  const every = Math.ceil(moments.length / (MOST_FRAMES / 2));
+  const every = Math.ceil(moments.length / (MAX_FRAMES / 2));
   return new Set([
-    ...moments.filter((_, i) => i % every === 0 || i >= moments.length - MOST_FRAMES / 2),
+    ...moments.filter((_, i) => i % every === 0 || i >= moments.length - MAX_FRAMES / 2),
     ...importantUs.map((atUs) => moments.findLast((moment) => moment <= atUs)),
   ]);
 }
@@ -92,7 +92,7 @@ export function textsOfFilm(film: Film | undefined): string[] {
 /** Feeds a painter, and adds what is the same in all labs: crashes, pauses and cuts. */
 class Studio {
   readonly painter: Painter;
-  readonly news: News[] = [];
+  readonly news: PlaygroundNotice[] = [];
   readonly goals: Record<string, number> = {};
   readonly labels: Record<string, string> = {};
   readonly #run: FilmedRun;
@@ -158,10 +158,10 @@ class Studio {
     };
   }
 
-  #label(message: Sent | Replied): void {
+  #label(message: SentFact | RepliedFact): void {
     const id = this.#run.messageIds?.get(message.event);
     if (id === undefined) return;
-    const text = this.painter.label?.(message) ?? gistOf(message);
+    const text = this.painter.label?.(message) ?? summarizeMessage(message);
     if (text !== '') this.labels[id] = this.#textOf(text);
   }
 

@@ -1,10 +1,10 @@
 /** Describes a system at a moment as plain data. See "Pictures" in labs/README.md. */
 export { sentences } from '@lockstep/sentences';
-export { gistOf, kindOf, replyTo } from './gist.ts';
+export { summarizeMessage, kindOf, replyTo } from './message-summary.ts';
 export {
   brief,
   endOf,
-  few,
+  pickNodes,
   inGrid,
   isWrongResult,
   label,
@@ -16,7 +16,7 @@ export {
   whereTheyDiffer,
   wires,
 } from './layout.ts';
-export type { Loose } from './layout.ts';
+export type { UnplacedChip } from './layout.ts';
 export type { Painter, Picture, Scene } from './painter.ts';
 export type {
   Action,
@@ -27,8 +27,8 @@ export type {
   Film,
   Frame,
   Machine,
-  News,
-  Offer,
+  PlaygroundNotice,
+  ActionButton,
   Piece,
   Point,
   Row,

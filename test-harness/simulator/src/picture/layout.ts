@@ -33,7 +33,7 @@ export function wires(some: readonly NodeId[], others: readonly NodeId[] = some)
  * Returns at most `most` nodes, in their order. It prefers the node of the violation, then the nodes with the highest
  * rank, and then the others that the violation mentions.
  */
-export function few(
+export function pickNodes(
   { violation }: Scene,
   nodes: readonly NodeId[],
   most: number,
@@ -68,12 +68,12 @@ export interface Grid extends Point {
 }
 
 /** A chip that can become a token. */
-export type Loose = Chip & Pick<Token, 'id' | 'isLocked'>;
+export type UnplacedChip = Chip & Pick<Token, 'id' | 'isLocked'>;
 
 /** Places chips row by row. If they don't fit, the last place counts the rest. */
-export function inGrid(chips: readonly Loose[], { id, x, y, step, columns, rows }: Grid): Token[] {
+export function inGrid(chips: readonly UnplacedChip[], { id, x, y, step, columns, rows }: Grid): Token[] {
   const room = columns * rows;
-  const rest: Loose = { id: `${id} rest`, text: `+${chips.length - room + 1}`, look: 'bare' };
+  const rest: UnplacedChip = { id: `${id} rest`, text: `+${chips.length - room + 1}`, look: 'bare' };
   return (chips.length > room ? [...chips.slice(0, room - 1), rest] : chips).map((chip, i) => ({
     ...chip,
     kind: 'token',

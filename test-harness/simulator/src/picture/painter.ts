@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Observation } from '../suite/types.ts';
 import type { Violation } from '../suite/verdict.ts';
-import type { Fact, Replied, Sent } from '../trace/record.ts';
+import type { Fact, RepliedFact, SentFact } from '../trace/record.ts';
 import type { Piece, Text, Tone } from './parts.ts';
 
 /** What a painter knows besides the facts. The getters follow the latest fact. */
@@ -38,7 +38,7 @@ export interface Painter<Seen = Observation> {
    * Returns a few words for the message that `see` has just taken, such as `append a`. An empty text means no label.
    * The default is `gistOf(message)`.
    */
-  label?(message: Sent | Replied): Text | undefined;
+  label?(message: SentFact | RepliedFact): Text | undefined;
 }
 
 /** Creates the painter for one run. */

@@ -101,7 +101,7 @@ export interface Action<T = Text> {
 }
 
 /** A button in the playground. */
-export interface Offer<T = Text> extends Action<T> {
+export interface ActionButton<T = Text> extends Action<T> {
   readonly label: T;
   readonly isOff?: boolean | undefined;
 }
@@ -117,7 +117,7 @@ export interface Row<T = Text> {
   readonly chips: readonly Chip<T>[];
   /** Lines the chips up in this many columns, as in a log. */
   readonly columns?: number | undefined;
-  readonly offers?: readonly Offer<T>[] | undefined;
+  readonly offers?: readonly ActionButton<T>[] | undefined;
   /** True if the drawing shows the note and the chips too. The table then keeps them only for screen readers. */
   readonly isInPicture?: boolean | undefined;
   /** The film sets this to the row's position. */
@@ -137,7 +137,7 @@ export interface Frame {
 }
 
 /** A sentence about something that happened in the playground. */
-export interface News {
+export interface PlaygroundNotice {
   readonly atMs: number;
   readonly text: string;
   readonly tone: Tone;
@@ -156,7 +156,7 @@ export interface Film {
 
 /** What only the playground needs of a run. */
 export interface Story {
-  readonly news: readonly News[];
+  readonly news: readonly PlaygroundNotice[];
   /** When each goal was first reached, in ms. A challenge's id is its goal. */
   readonly goals: Readonly<Record<string, number>>;
 }

@@ -1,11 +1,11 @@
 import type { NodeId } from '@lockstep/api';
-import { few, leftOut, onOval, wires } from './layout.ts';
+import { pickNodes, leftOut, onOval, wires } from './layout.ts';
 import type { Painter, Scene } from './painter.ts';
 import type { Machine, Point, Row, Text } from './parts.ts';
 
 /** More nodes than this get small discs and no wires. */
-const MOST_LARGE = 7;
-const MOST_SHOWN = 14;
+const MAX_LARGE = 7;
+const MAX_SHOWN = 14;
 
 /** Nodes in a circle. */
 export interface Circle {
@@ -20,8 +20,8 @@ export interface Circle {
 
 /** Arranges nodes in a circle. */
 export function circleOf(scene: Scene, all: readonly NodeId[]): Circle {
-  const nodes = few(scene, all, MOST_SHOWN);
-  const isLarge = nodes.length <= MOST_LARGE;
+  const nodes = pickNodes(scene, all, MAX_SHOWN);
+  const isLarge = nodes.length <= MAX_LARGE;
   const oval = isLarge
     ? { x: 220, y: 213, across: 168, down: 143 }
     : { x: 220, y: 200, across: 185, down: 168 };

@@ -56,7 +56,7 @@ export interface ShrinkProgress {
 }
 
 /** A smaller run with the same failure. */
-export interface Shrunk {
+export interface ShrinkResult {
   readonly run: ShrunkRun;
   readonly result: RunResult;
   readonly before: RunSize;
@@ -73,7 +73,7 @@ export interface Shrunk {
  *
  * The same failure always shrinks to the same run. Returns `undefined` if the original run doesn't fail as expected.
  */
-export async function shrink(options: ShrinkOptions): Promise<Shrunk | undefined> {
+export async function shrink(options: ShrinkOptions): Promise<ShrinkResult | undefined> {
   const shrinking = new Shrinking(options);
   return shrinking.start();
 }
@@ -111,7 +111,7 @@ class Shrinking {
     this.#run = options.start;
   }
 
-  async start(): Promise<Shrunk | undefined> {
+  async start(): Promise<ShrinkResult | undefined> {
     const [first] = await this.#options.run([{ ...this.#run, maxEvents: Infinity }]);
     if (first === undefined || !this.#isSame(first)) return undefined;
     this.#result = first;

@@ -65,7 +65,7 @@ export interface AwaitedEvent {
 }
 
 /** An event that a script has waited for. */
-export interface MetEvent {
+export interface MatchedEvent {
   readonly node: NodeId;
   /** The sender of a message. */
   readonly from?: NodeId;

@@ -8,12 +8,12 @@ export type {
   AwaitedMessage,
   HeldMessage,
   MessageAction,
-  MetEvent,
+  MatchedEvent,
   SentMessage,
 } from './awaited.ts';
 export { defineGeneralTest, defineWorldsTest, OVERLAP, withResetClocks } from './general.ts';
 export { limitTest } from './limited.ts';
-export type { Limits, Only } from './limited.ts';
+export type { Limits, PlanLimits } from './limited.ts';
 export { EXCUSED, noteHeadroom, withHeadroom } from './headroom.ts';
 export { Interrupted, ViolationError } from './verdict.ts';
 export { violations } from './violations.ts';
@@ -21,7 +21,7 @@ export { shownKey } from '@lockstep/linearizability';
 export type { Sentence, Value, Vocabulary } from '@lockstep/sentences';
 export { misused, textOf } from './words.ts';
 export { formatMs } from '../text/index.ts';
-export type { Broken, PropertyName, Violations } from './violations.ts';
+export type { ViolationFactory, PropertyName, Violations } from './violations.ts';
 export type { Behaviors, CountedRun } from './behaviors.ts';
 export type { Causality, Mark } from './causality.ts';
 export type { Counters } from './counters.ts';
@@ -58,4 +58,4 @@ export type {
 export { wallClockMs } from './wall-clock.ts';
 export { asWork } from './work.ts';
 export type { Arrival } from './arrival.ts';
-export type { QuietPeriod, QuietStall, Undone } from './quiet.ts';
+export type { QuietPeriod, QuietStall, PendingWork } from './quiet.ts';

@@ -5,12 +5,12 @@ import type { Draw, Test } from './types.ts';
  * Limits a plan, and has the plan's shape. A list holds the values that a field may have. An object limits the fields
  * of an object, or of every item in an array, where `length` also keeps only the first items.
  */
-export type Only<Value> = readonly Value[] | OnlyInside<Value>;
+export type PlanLimits<Value> = readonly Value[] | OnlyInside<Value>;
 
 type OnlyInside<Value> = Value extends readonly (infer Item)[]
   ? OnlyInside<Item> & { readonly length?: number }
   : Value extends object
-    ? { readonly [Name in keyof Value]?: Only<Value[Name]> }
+    ? { readonly [Name in keyof Value]?: PlanLimits<Value[Name]> }
     : never;
 
 /** How a limited test differs from the test that it comes from. */

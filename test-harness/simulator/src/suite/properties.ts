@@ -1,5 +1,5 @@
 import { visibleText } from '../trace/visible-text.ts';
-import { labelOf, type Labeled, type Properties, type Property } from './verdict.ts';
+import { labelOf, type ViolationLabelParts, type Properties, type Property } from './verdict.ts';
 
 /** The properties that the simulator and its own judges check, and that any lab may use. */
 const COMMON = {
@@ -48,7 +48,7 @@ export type CommonProperty = keyof typeof COMMON;
 const KNOWN = new Map<string, Property>(Object.entries(COMMON));
 
 /** Returns what was declared about a violated property. An undeclared property is its own headline. */
-export function propertyOf(violation: Labeled): Property {
+export function propertyOf(violation: ViolationLabelParts): Property {
   const label = labelOf(violation);
   const { headline: stored, expectation, blame, isLimit } = violation.phrase?.values ?? {};
   const known =
@@ -67,7 +67,7 @@ export function propertyOf(violation: Labeled): Property {
  * Names a failure in a few words: the fault, or how the code crashed. The result is escaped, because code
  * under test could imitate our errors and put any text in the property.
  */
-export function headline(verdict: { readonly kind: string } & Labeled): string {
+export function headline(verdict: { readonly kind: string } & ViolationLabelParts): string {
   const { kind, property } = verdict;
   if (kind === 'hang') return 'hang';
   if (kind === 'not-reached') return `not reached: ${visibleText(labelOf(verdict))}`;
@@ -78,7 +78,7 @@ export function headline(verdict: { readonly kind: string } & Labeled): string {
 }
 
 /** Says what a property demands, unless its violations do. */
-export function expectationOf(property: string | Labeled): string | undefined {
+export function expectationOf(property: string | ViolationLabelParts): string | undefined {
   return propertyOf(typeof property === 'string' ? { property } : property).expected;
 }
 

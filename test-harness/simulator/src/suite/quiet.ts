@@ -7,7 +7,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Stall } from './verdict.ts';
 
 /** Work that a system owes, and hasn't done yet. */
-export interface Undone {
+export interface PendingWork {
   /** A clause such as `n2 has applied only 3 of its leader's 5 commands`. */
   readonly what: Sentence | string;
   /** The nodes that could do the work, the likeliest first. The report shows the last thing that each one did. */
@@ -24,7 +24,7 @@ export interface QuietPeriod {
   /** Allows other threads of the script to cause faults or send requests. That ends the period without a verdict. */
   readonly isInterruptible?: boolean;
   /** Looks at the lab's own state. It must not call a node, because a request may do the work. */
-  readonly undone: () => Undone | undefined;
+  readonly undone: () => PendingWork | undefined;
 }
 
 /** The lead of a run that left work undone in a quiet period. */

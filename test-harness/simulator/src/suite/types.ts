@@ -4,7 +4,7 @@ import type { NetworkModel } from '../faults/network-model.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
 import type { CodeReporter } from '../trace/change-log.ts';
 import type { LockReporter } from '../trace/locks.ts';
-import type { Blocked } from '../trace/record.ts';
+import type { BlockedGoroutine } from '../trace/record.ts';
 import type { SourcePlace } from '../trace/source-lines.ts';
 import type { TraceHints } from '../trace/hints.ts';
 import type { Arrival } from './arrival.ts';
@@ -15,7 +15,7 @@ import type { Device } from './device.ts';
 import type { QuietPeriod } from './quiet.ts';
 import type { Counters } from './counters.ts';
 import type { Explainer, FailedRun, Finding, Suspicion } from './explainer.ts';
-import type { AwaitedEvent, AwaitedMessage, HeldMessage, MessageAction, MetEvent } from './awaited.ts';
+import type { AwaitedEvent, AwaitedMessage, HeldMessage, MessageAction, MatchedEvent } from './awaited.ts';
 import type { NetworkControl } from './network-control.ts';
 import type { Violation } from './verdict.ts';
 
@@ -165,7 +165,9 @@ export interface BootContext<Seen extends Observation = Observation> {
    * For code with its own scheduler: records which goroutines woke or blocked in this step. A failure then shows
    * their waits instead of the node's timers. It is present if the run records lines.
    */
-  readonly switched?: ((woken: readonly Blocked[], stopped: readonly Blocked[]) => void) | undefined;
+  readonly switched?:
+    | ((woken: readonly BlockedGoroutine[], stopped: readonly BlockedGoroutine[]) => void)
+    | undefined;
   /** For code with its own scheduler: lets a failure name the holders of locks. It is present with `switched`. */
   readonly locks?: LockReporter | undefined;
   /** For code in another language: records its changes of state. It is present if the run records lines. */
@@ -390,7 +392,7 @@ export interface ScriptWorld<Driver = unknown> extends WorldView {
    * Waits for an event on one of these nodes: a message, a timer, a finished write or a failed call. Resolves right
    * after the node has handled it, or with `undefined` after `withinMs`.
    */
-  event(nodes: readonly NodeId[], awaited: AwaitedEvent): Promise<MetEvent | undefined>;
+  event(nodes: readonly NodeId[], awaited: AwaitedEvent): Promise<MatchedEvent | undefined>;
   /**
    * Waits for a message by its name, and applies `action` to it as it's sent. Resolves right after the sender's
    * event. If the message doesn't come, the run fails.

@@ -49,7 +49,7 @@ export interface Stall extends Lead {
 }
 
 /** Requests were answered, but too slowly. */
-export interface Slow extends Lead {
+export interface SlowProgress extends Lead {
   readonly kind: 'slow';
   /** The average or the longest time that the test measured. */
   readonly measured: number;
@@ -123,7 +123,7 @@ export interface Violation {
 }
 
 /** The parts of a violation that determine its label. */
-export interface Labeled {
+export interface ViolationLabelParts {
   readonly property: string;
   readonly phrase?: (Pick<Phrase, 'id'> & Partial<Phrase>) | undefined;
 }
@@ -132,7 +132,7 @@ export interface Labeled {
  * Returns a violation's property, or a simpler label for a bound or a missing write. To name a failure, use
  * `headline`.
  */
-export function labelOf({ property, phrase }: Labeled): string {
+export function labelOf({ property, phrase }: ViolationLabelParts): string {
   if (phrase === undefined) return property;
   return phrase.id.endsWith('/exactly once/lacking')
     ? 'lost write or stale read'
@@ -174,7 +174,7 @@ export function boundedViolation<V extends Violation & { readonly stack?: string
 }
 
 /** A sentence as files and pages store it: in English and as data. */
-export type Told = Pick<Violation, 'message' | 'phrase'>;
+export type StoredSentence = Pick<Violation, 'message' | 'phrase'>;
 
 /**
  * The first thing that went wrong in a failed run. If nothing is known to have gone wrong before the violation, this
@@ -185,11 +185,15 @@ export interface Explanation extends Violation {
   /** The sequence number of the deciding event in the trace. */
   readonly event?: number;
   /** Further paragraphs. */
-  readonly details?: Told[];
+  readonly details?: StoredSentence[];
 }
 
 /** If a run has failed because its work isn't begun, returns the id of the first test that needs that work. */
-export function unbegunIn({ explanation }: { readonly explanation?: Told | undefined }): string | undefined {
+export function unstartedWorkIn({
+  explanation,
+}: {
+  readonly explanation?: StoredSentence | undefined;
+}): string | undefined {
   const test = explanation?.phrase?.values['firstTest'];
   return typeof test === 'string' ? test : undefined;
 }
@@ -206,7 +210,7 @@ export type Verdict =
       /** The code itself reports that this part isn't written yet. */
       readonly notImplemented?: true;
       /** Why the failure may come from the simulation. The grader holds the grade. */
-      readonly doubt?: Told;
+      readonly doubt?: StoredSentence;
       readonly explanation?: Explanation;
     });
 

@@ -19,9 +19,10 @@ declare global {
 }
 
 /** Creates a violation from a sentence in a table. If the id doesn't start with a property, `facts` must name one. */
-export type Broken<English extends Readonly<Record<string, Words>>, Name extends string = string> = <
-  Id extends keyof English & string,
->(
+export type ViolationFactory<
+  English extends Readonly<Record<string, Words>>,
+  Name extends string = string,
+> = <Id extends keyof English & string>(
   id: Id,
   values: ValuesFor<English[Id]> & { readonly node?: NodeId },
   // The first condition doesn't depend on `Id`, so a generic wrapper can take `facts` as a plain parameter.
@@ -37,7 +38,7 @@ export interface Violations<
   English extends Readonly<Record<string, Words>>,
   Name extends string = string,
 > extends Sentences<English> {
-  readonly broken: Broken<English, keyof LockstepChecks extends never ? string : Name>;
+  readonly broken: ViolationFactory<English, keyof LockstepChecks extends never ? string : Name>;
   /** Reports whether a violation or a judge is about one of these properties. Unlike `===`, it checks their names. */
   readonly isAbout: (subject: Pick<Violation, 'property'>, ...properties: readonly Name[]) => boolean;
 }

@@ -1,6 +1,6 @@
 import { Catches } from './catches.ts';
 import type { Declaration } from './field-watcher.ts';
-import type { Received, Returned } from './record.ts';
+import type { ReceivedFact, ReturnedFact } from './record.ts';
 import type { SourceFile } from './source-lines.ts';
 import { Watcher, type ChangeSite, type Probe } from './watcher.ts';
 
@@ -36,7 +36,7 @@ export interface LineTable {
 }
 
 /** The work on one request, which may take several steps. */
-export interface Handling {
+export interface RequestHandling {
   readonly ran: Set<number>;
   /** The handler's own call. */
   frame?: Frame;
@@ -60,12 +60,12 @@ export class CallStack {
   /** Collects the statements of the current step. */
   ran: Set<number> | undefined = undefined;
   /** The request whose handler is the next function to start. */
-  expected: Handling | undefined = undefined;
+  expected: RequestHandling | undefined = undefined;
   /** Collects the suspended functions of the node that is running, each with the time at which it stopped. */
   suspended: Map<Frame, number> | undefined = undefined;
   nowMs = 0;
   /** The message that the current step handles. */
-  message: Received | Returned | undefined = undefined;
+  message: ReceivedFact | ReturnedFact | undefined = undefined;
   /** The frames report their changes to it. */
   readonly watcher = new Watcher();
   readonly catches = new Catches();
@@ -101,9 +101,9 @@ export class CallStack {
 /** One call of a function. Instrumented code calls `at`, `pause` and `exit`. */
 export class Frame {
   /** See `Origin.within`. */
-  readonly within: readonly (Received | Returned)[];
+  readonly within: readonly (ReceivedFact | ReturnedFact)[];
   readonly #stack: CallStack;
-  readonly #handling: Handling | undefined;
+  readonly #handling: RequestHandling | undefined;
   #caller: Frame | undefined;
   /** The first caller and its statement. While it's suspended at that statement, it awaits this function. */
   #origin: Frame | undefined;

@@ -28,7 +28,7 @@ export const TRACE_KINDS = [
 export type TraceKind = (typeof TRACE_KINDS)[number];
 
 /** The node and time of an event that a violation contradicts. */
-export interface Contradicted {
+export interface ContradictedEvent {
   readonly node?: NodeId;
   /** Virtual time in µs. */
   readonly atUs: number;
@@ -37,7 +37,7 @@ export interface Contradicted {
 }
 
 /** Converts an event that a violation or a finding mentions. */
-export function contradictedBy({ node = '', atMs, needed }: Occurrence): Contradicted {
+export function contradictedBy({ node = '', atMs, needed }: Occurrence): ContradictedEvent {
   const us = (ms: number): number => Math.round(ms * 1000);
   return {
     ...(node === '' ? {} : { node }),
@@ -69,7 +69,7 @@ export interface TraceEvent {
   /** For a violation: the property, as `text` names it. */
   readonly property?: string;
   /** For a violation: the earlier events that it contradicts. */
-  readonly contradicts?: readonly Contradicted[];
+  readonly contradicts?: readonly ContradictedEvent[];
 }
 
 const RESULTS: ReadonlySet<string | undefined> = new Set([

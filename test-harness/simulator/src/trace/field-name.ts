@@ -83,7 +83,7 @@ export class FieldName {
 }
 
 /** Returns the name to ask for, given the name of one of its changes: `log` for `len(log)` or `log.length`. */
-export function askableName(name: string): string {
+export function queryableName(name: string): string {
   return name.replace(/^len\((.*)\)$/, '$1').replace(/\.(?:length|size|has\(.*\))$| <-$/, '');
 }
 

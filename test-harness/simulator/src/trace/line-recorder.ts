@@ -1,11 +1,11 @@
 import type { NodeId } from '@lockstep/api';
-import { MAX_DEPTH, type CallStack, type Frame, type Handling } from './call-stack.ts';
+import { MAX_DEPTH, type CallStack, type Frame, type RequestHandling } from './call-stack.ts';
 import { ChangeLog, changesIn, type CodeReporter } from './change-log.ts';
 import type { TraceKind } from './event.ts';
 import { FieldWatcher } from './field-watcher.ts';
 import type { HelperTest } from './helper-files.ts';
 import { HISTORY_LINES, type HistoryRecorder } from './history.ts';
-import type { Line, Origin, Received, Returned, Wait } from './record.ts';
+import type { Line, Origin, ReceivedFact, ReturnedFact, Wait } from './record.ts';
 import {
   LineIndex,
   LINES_PER_FILE,
@@ -50,7 +50,7 @@ interface Entry {
 }
 
 /** A request whose handler has started. */
-export interface HandledRequest extends Handling {
+export interface HandledRequest extends RequestHandling {
   readonly delivery: Entry | undefined;
   /** Where a handler in another language returned. */
   returnLines?: readonly number[];
@@ -179,7 +179,7 @@ export class LineRecorder {
   }
 
   /** The current step handles this message. */
-  handles(message: Received | Returned): void {
+  handles(message: ReceivedFact | ReturnedFact): void {
     this.#stack.message = message;
   }
 

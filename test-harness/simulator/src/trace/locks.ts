@@ -1,5 +1,5 @@
 /* What the record of a run says about the locks of code that has its own scheduler. */
-import type { Blocked, Line, Stamp } from './record.ts';
+import type { BlockedGoroutine, Line, Stamp } from './record.ts';
 import type { SourcePlace } from './source-lines.ts';
 
 /** A call that takes a lock. A program reports its places, and the record has them as a {@link Line} each. */
@@ -17,7 +17,7 @@ export interface LockHolder<Place = SourcePlace> extends LockUse<Place> {
   readonly isQueued: boolean;
   /** Where the goroutine is blocked, or that it has left the student's code. */
   readonly now:
-    | { readonly on: Blocked['on'] | 'call' | undefined; readonly stack: readonly Place[] }
+    | { readonly on: BlockedGoroutine['on'] | 'call' | undefined; readonly stack: readonly Place[] }
     | 'returned';
 }
 

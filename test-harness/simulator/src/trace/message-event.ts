@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Phrase, Sentence } from '@lockstep/sentences';
 import { cut } from './bounded.ts';
 import type { TraceEvent } from './event.ts';
-import { endsOf, rpcOf, sayLoss, sayRpc, type Rpc } from './rpc.ts';
+import { endsOf, rpcOf, describeLoss, describeRpc, type Rpc } from './rpc.ts';
 import { say } from './words.ts';
 
 /** The parts of a `send`, `deliver` or `lost` event. */
@@ -33,8 +33,8 @@ function partOf(message: string, phrase: Phrase | undefined): MessagePart | unde
   if (ends === undefined || rpc === undefined) return undefined;
   const { from, to } = ends;
   const { method, isReply, body, error, loss } = rpc;
-  const why = loss === undefined ? undefined : String(sayLoss(loss, to));
-  const part = { method, isReply, body, from, to, content: String(sayRpc(rpc)), why };
+  const why = loss === undefined ? undefined : String(describeLoss(loss, to));
+  const part = { method, isReply, body, from, to, content: String(describeRpc(rpc)), why };
   // Spreading is slow, and most messages have no optional field.
   return error === undefined && loss === undefined ? part : { ...rpc, ...part };
 }
@@ -54,9 +54,9 @@ export function describeMessage(
   kind: TraceEvent['kind'],
   rpc: Rpc,
   { from, to }: Pick<MessagePart, 'from' | 'to'>,
-  said: Sentence = sayRpc(rpc),
+  said: Sentence = describeRpc(rpc),
 ): { readonly text: string; readonly phrase: Phrase } {
-  const why = rpc.loss === undefined ? undefined : String(sayLoss(rpc.loss, to));
+  const why = rpc.loss === undefined ? undefined : String(describeLoss(rpc.loss, to));
   const text = textOf(kind, { content: String(said), from, to, why });
   return { text, phrase: { id: said.id, values: said.values } };
 }
@@ -76,14 +76,14 @@ export function withMessageText(event: TraceEvent): TraceEvent {
 }
 
 /** Names a message without its body: `requestVote` or `requestVote reply`. */
-export function sayShape({ method, isReply }: Rpc): string | Sentence {
+export function describeMessageKind({ method, isReply }: Rpc): string | Sentence {
   return isReply ? say('reply', { method, content: '' }) : method;
 }
 
 /** Describes a message in about `characters` characters, by shortening its body. */
-export function sayBriefly(rpc: Rpc, characters: number): Sentence {
-  const fixed = String(sayRpc({ ...rpc, body: '…' })).length - 1;
-  return sayRpc({ ...rpc, body: cut(rpc.body, Math.max(1, characters - fixed)) });
+export function describeRpcBriefly(rpc: Rpc, characters: number): Sentence {
+  const fixed = String(describeRpc({ ...rpc, body: '…' })).length - 1;
+  return describeRpc({ ...rpc, body: cut(rpc.body, Math.max(1, characters - fixed)) });
 }
 
 /** Returns a grouping key: one for all requests to a method, and another for all of its replies. */

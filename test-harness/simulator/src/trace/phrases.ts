@@ -1,10 +1,10 @@
 import type { NodeId } from '@lockstep/api';
-import { worded, type Phrase, type Sentence } from '@lockstep/sentences';
+import { withPhrase, type Phrase, type Sentence } from '@lockstep/sentences';
 import { textOf } from '../suite/words.ts';
 import { cutPhrase, isPhrase } from './bounded.ts';
 import type { TraceEvent } from './event.ts';
 import { readMessage } from './message-event.ts';
-import { sayLoss } from './rpc.ts';
+import { describeLoss } from './rpc.ts';
 import { visibleText } from './visible-text.ts';
 import { say } from './words.ts';
 
@@ -49,7 +49,7 @@ export class Phrases {
     for (const event of events) {
       const { kind, message, text, phrase } = event;
       const { loss, to = '' } = (kind === 'lost' && readMessage(event)) || {};
-      if (loss !== undefined) this.add(sayLoss(loss, to));
+      if (loss !== undefined) this.add(describeLoss(loss, to));
       else if (kind === 'violation') this.addViolation(event);
       else if (message === undefined && phrase !== undefined) this.#byText.set(text, phrase);
     }
@@ -60,12 +60,12 @@ export class Phrases {
   addViolation({ text, phrase, property }: TraceEvent): string {
     if (property === undefined) return text;
     const what = phrase ?? text.slice(violationText(property, '').length);
-    return this.add(worded(text, say('broken', { property: textOf(property), what })), text);
+    return this.add(withPhrase(text, say('broken', { property: textOf(property), what })), text);
   }
 
   /** Returns the sentence behind a text, or the text itself if its phrase is unknown. */
   of(text: string): string | Sentence {
-    return worded(text, this.#byText.get(text));
+    return withPhrase(text, this.#byText.get(text));
   }
 
   /** Takes a sentence in which a device reports on a node, and splits it into the node and the rest. */
@@ -74,7 +74,7 @@ export class Phrases {
     const form = (['of a node', 'said by a node'] as const).find((one) => id === `trace/${one}`);
     if (form === undefined || typeof node !== 'string') return { what: this.of(text) };
     const rest = text.slice(String(say(form, { node, what: '' })).length);
-    return { node, what: isPhrase(what) ? worded(rest, what) : rest };
+    return { node, what: isPhrase(what) ? withPhrase(rest, what) : rest };
   }
 
   /** Returns a text that is safe to print, and keeps its phrase. */

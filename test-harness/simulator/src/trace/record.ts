@@ -24,13 +24,13 @@ export interface Origin {
   /** The line and its callers, innermost first. It's empty if the code has no lines. */
   readonly lines?: readonly Line[] | undefined;
   /** The message that the node was handling. */
-  readonly during?: Received | Returned | undefined;
+  readonly during?: ReceivedFact | ReturnedFact | undefined;
   /** The messages during which the enclosing functions were called, outermost first. */
-  readonly within?: readonly (Received | Returned)[] | undefined;
+  readonly within?: readonly (ReceivedFact | ReturnedFact)[] | undefined;
 }
 
 /** A node sends a request. The optional fields say what became of it by the end of the run. */
-export interface Sent extends Stamp, Origin {
+export interface SentFact extends Stamp, Origin {
   readonly kind: 'sent';
   readonly to: NodeId;
   /** The Host scope, such as `raft`, or an empty string. */
@@ -45,24 +45,24 @@ export interface Sent extends Stamp, Origin {
   /** The record of a flood is a sample, and this call stands for that many. Default: 1. */
   readonly weight?: number;
   /** The first delivery. */
-  received?: Received;
+  received?: ReceivedFact;
   /** The first reply that reached the caller, or else the first that was sent. */
-  reply?: Replied;
+  reply?: RepliedFact;
   /** The arrival of that reply. */
-  returned?: Returned;
+  returned?: ReturnedFact;
 }
 
 /** A request reaches a running node. This happens again for each duplicate. */
-export interface Received extends Stamp {
+export interface ReceivedFact extends Stamp {
   readonly kind: 'received';
-  readonly call: Sent;
+  readonly call: SentFact;
 }
 
 /** A node sends the reply to one delivery of a request. */
-export interface Replied extends Stamp, Origin {
+export interface RepliedFact extends Stamp, Origin {
   readonly kind: 'replied';
-  readonly call: Sent;
-  readonly received: Received;
+  readonly call: SentFact;
+  readonly received: ReceivedFact;
   /** A copy of the result, or the error's message. See {@link OMITTED}. */
   readonly value: unknown;
   readonly bytes: number;
@@ -71,29 +71,29 @@ export interface Replied extends Stamp, Origin {
 }
 
 /** A reply reaches the caller's node. */
-export interface Returned extends Stamp {
+export interface ReturnedFact extends Stamp {
   readonly kind: 'returned';
-  readonly call: Sent;
-  readonly reply: Replied;
+  readonly call: SentFact;
+  readonly reply: RepliedFact;
   /** False if the call had already ended, so that the caller's code never sees this reply. */
   readonly isInTime: boolean;
 }
 
 /** A call ends without a result: it timed out, was cancelled, or got an error. */
-export interface Failed extends Stamp {
+export interface CallFailedFact extends Stamp {
   readonly kind: 'failed';
-  readonly call: Sent;
+  readonly call: SentFact;
 }
 
 /** A node submits a batch to its disk. */
-export interface Wrote extends Stamp, Origin {
+export interface DiskWriteFact extends Stamp, Origin {
   readonly kind: 'wrote';
   readonly scope: string;
   /** Keys with their scope, such as `raft/term`. The value `undefined` deletes a key. See {@link OMITTED}. */
   readonly entries: readonly (readonly [key: string, value: unknown])[];
   readonly bytes: number;
   /** The message that the node was handling. */
-  readonly during: Received | Returned | undefined;
+  readonly during: ReceivedFact | ReturnedFact | undefined;
   /** When the batch became durable. */
   durableMs?: number;
   /** When a crash discarded it. */
@@ -105,7 +105,7 @@ export interface Wrote extends Stamp, Origin {
 }
 
 /** A node calls a device, such as a file system. */
-export interface Used extends Stamp, Origin {
+export interface DeviceCallFact extends Stamp, Origin {
   readonly kind: 'used';
   /** The device and its method, such as `shared.append`. */
   readonly name: string;
@@ -120,7 +120,7 @@ export interface Used extends Stamp, Origin {
 }
 
 /** A node reads a key of its disk, or all keys that begin with it. */
-export interface Read extends Stamp, Origin {
+export interface DiskReadFact extends Stamp, Origin {
   readonly kind: 'read';
   /** With its scope, such as `raft/term`. */
   readonly key: string;
@@ -128,13 +128,13 @@ export interface Read extends Stamp, Origin {
 }
 
 /** A lab reports something with `observe` or `peek`. */
-export interface Observed<Seen> extends Stamp, Origin {
+export interface ObservationFact<Seen> extends Stamp, Origin {
   readonly kind: 'seen';
   readonly seen: Seen;
 }
 
 /** A replicated log delivers a command or a snapshot to the service on top of it. */
-export interface Applied extends Stamp {
+export interface AppliedFact extends Stamp {
   readonly kind: 'applied';
   readonly index: number;
   readonly isSnapshot: boolean;
@@ -143,7 +143,7 @@ export interface Applied extends Stamp {
 }
 
 /** A node's code gets an error that it may well have caught or never have seen. */
-export interface Threw extends Stamp {
+export interface ThrownErrorFact extends Stamp {
   readonly kind: 'threw';
   /** `handler`: a handler threw. `call`: the Host refused a call. `uncaught`: a rejection was never handled. */
   readonly where: 'handler' | 'call' | 'uncaught';
@@ -156,20 +156,20 @@ export interface Threw extends Stamp {
 }
 
 /** A node's code catches a programming error, such as a `TypeError`. */
-export interface Caught extends Stamp, Pick<Threw, 'error' | 'reason' | 'stack'> {
+export interface CaughtErrorFact extends Stamp, Pick<ThrownErrorFact, 'error' | 'reason' | 'stack'> {
   /** The id of the line that caught it. */
   readonly line: number;
 }
 
 /** A node boots, crashes, is paused or resumes. A crash also ends a pause. */
-export interface Changed extends Stamp {
+export interface LifecycleFact extends Stamp {
   readonly kind: 'boot' | 'crash' | 'pause' | 'resume';
   /** Where a boot's clock starts, with `Test.resetsClocks`. */
   readonly clockOriginMs?: number | undefined;
 }
 
 /** A node's clock jumps by `skewMs`, and runs at `rate` from now on if that is given. */
-export interface ClockBent extends Stamp {
+export interface ClockSkewFact extends Stamp {
   readonly kind: 'clock';
   readonly skewMs: number;
   readonly rate: number | undefined;
@@ -182,7 +182,7 @@ export interface Cut extends Stamp {
 }
 
 /** The test reads counters or a disk's size, which starts or ends a measurement. */
-export interface Measured extends Stamp {
+export interface MeasurementFact extends Stamp {
   readonly kind: 'measured';
   readonly what: 'counters' | 'disk';
   readonly scope: string | undefined;
@@ -195,21 +195,21 @@ export interface Gap extends Stamp {
 
 /** One fact of a run. For a fact of a device or of the test, `node` is an empty string. */
 export type Fact<Seen = Observation> =
-  | Sent
-  | Received
-  | Replied
-  | Returned
-  | Failed
-  | Wrote
-  | Read
-  | Used
-  | Observed<Seen>
-  | Applied
-  | Threw
-  | Changed
-  | ClockBent
+  | SentFact
+  | ReceivedFact
+  | RepliedFact
+  | ReturnedFact
+  | CallFailedFact
+  | DiskWriteFact
+  | DiskReadFact
+  | DeviceCallFact
+  | ObservationFact<Seen>
+  | AppliedFact
+  | ThrownErrorFact
+  | LifecycleFact
+  | ClockSkewFact
   | Cut
-  | Measured
+  | MeasurementFact
   | Gap;
 
 /** Replaces a large value once the record has used up its memory. */
@@ -219,7 +219,7 @@ export const OMITTED: unique symbol = Symbol.for('lockstep: omitted');
 export interface PendingTimer extends Stamp {
   /** The delay that the code asked for. */
   readonly ms: number;
-  /** See {@link Threw.stack}. */
+  /** See {@link ThrownErrorFact.stack}. */
   readonly stack: () => string;
 }
 
@@ -232,7 +232,7 @@ export interface Line {
 }
 
 /** Where a goroutine has stopped. */
-export interface Blocked {
+export interface BlockedGoroutine {
   /** `group` is a wait for other goroutines, and `loop` is a busy loop. */
   readonly on: 'lock' | 'send' | 'receive' | 'select' | 'condition' | 'group' | 'sleep' | 'loop';
   /** The channel is nil, so the wait can never end. */
@@ -265,7 +265,7 @@ export interface Wait extends Stamp {
     | 'work'
     | 'await'
     | 'blocked';
-  readonly on?: Blocked['on'];
+  readonly on?: BlockedGoroutine['on'];
   readonly isNil?: boolean | undefined;
   readonly isHandler?: boolean | undefined;
   readonly hasTimer?: boolean | undefined;
@@ -274,7 +274,7 @@ export interface Wait extends Stamp {
   rivals?: readonly Line[];
   /** The function or method. */
   readonly name?: string | undefined;
-  readonly call?: Sent | undefined;
+  readonly call?: SentFact | undefined;
   /** A timer's delay. */
   readonly ms?: number | undefined;
   /** The line that began to wait, and its callers. It's empty if the code has no lines. */
@@ -301,7 +301,7 @@ export interface RunRecord<Seen = Observation> {
   /** The goroutines that are waiting for a lock at the end, with its holders. */
   readonly locks?: readonly NodeLocks[];
   /** The first occurrence of each error at each catch, if the code reports its lines. */
-  readonly caught?: readonly Caught[];
+  readonly caught?: readonly CaughtErrorFact[];
   /** Each node's durable keys at the end. */
   readonly disks: ReadonlyMap<NodeId, ReadonlyMap<string, unknown>>;
 }

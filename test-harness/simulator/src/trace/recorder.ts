@@ -16,7 +16,7 @@ const CAPACITY = 200_000;
 /** How many older events may pile up before they're dropped. The child's heap has little room to spare. */
 const SLACK = 10_000;
 
-const MOST_WORDINGS = 256;
+const MAX_WORDINGS = 256;
 
 type Wording = Pick<TraceEvent, 'text' | 'phrase'>;
 
@@ -112,7 +112,7 @@ export class Recorder {
     if (typeof said === 'string') return { text: cut(said) };
     let wording = this.#wordings.get(said);
     if (wording !== undefined) return wording;
-    if (this.#wordings.size >= MOST_WORDINGS) this.#wordings.clear();
+    if (this.#wordings.size >= MAX_WORDINGS) this.#wordings.clear();
     this.#wordings.set(said, (wording = { text: cut(String(said)), phrase: cutPhrase(said) }));
     return wording;
   }

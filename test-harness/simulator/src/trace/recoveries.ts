@@ -10,7 +10,7 @@ import { detailOf } from './detail.ts';
 import { firstOfEach } from './groups.ts';
 import type { HistoryEntry } from './history.ts';
 import { MAX_PREVIEW, preview } from './preview.ts';
-import { fateOf, holds, isNumbered, isUnique, searchedWords } from './saved-value.ts';
+import { persistenceRowOf, holds, isNumbered, isUnique, searchedWords } from './saved-value.ts';
 
 /** How many of a field's parts we remember. We keep those that changed last. */
 const MAX_PARTS = 100;
@@ -92,7 +92,7 @@ export class Recoveries {
     const missing = recovery.before.filter((old) => !restored.has(old));
     const readKeys = new Set(sources.values().map(({ key }) => key));
     const isInDoubt = recovery.reads.length === MAX_RECOVERY;
-    const fateByValue = new Map(missing.map((old) => [old, fateOf(old, this.#disks, recovery)]));
+    const fateByValue = new Map(missing.map((old) => [old, persistenceRowOf(old, this.#disks, recovery)]));
     const fates = [...fateByValue]
       .flatMap(([old, fate]) => {
         return fate === undefined || (fate.kind !== 'loaded' && this.#isReplayed(old, recovery))

@@ -22,7 +22,7 @@ export interface Rpc {
 }
 
 /** Turns a message into a sentence. {@link rpcOf} reverses this. */
-export function sayRpc({ method, isReply, body, error, loss }: Rpc): Sentence {
+export function describeRpc({ method, isReply, body, error, loss }: Rpc): Sentence {
   const values = loss === undefined ? { method, body } : { method, body, loss };
   if (error !== undefined) return say('error reply', { ...values, error });
   if (body === '') return say(isReply ? 'bare reply' : 'bare request', values);
@@ -48,7 +48,7 @@ export function rpcOf(phrase: Phrase | undefined): Rpc | undefined {
 }
 
 /** Explains why a message to `node` didn't arrive. */
-export function sayLoss(loss: Loss, node: NodeId): Sentence {
+export function describeLoss(loss: Loss, node: NodeId): Sentence {
   return loss === 'is down' ? say(loss, { node }) : say(loss, {});
 }
 

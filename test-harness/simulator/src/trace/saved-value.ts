@@ -46,7 +46,11 @@ export function holds(disks: DiskLog, write: DiskWrite, words: readonly string[]
 }
 
 /** Returns a row that says what became of a change's value, if we can tell. */
-export function fateOf(change: HistoryEntry, disks: DiskLog, restart: Restart): HistoryEntry | undefined {
+export function persistenceRowOf(
+  change: HistoryEntry,
+  disks: DiskLog,
+  restart: Restart,
+): HistoryEntry | undefined {
   const { node, atUs, reads } = restart;
   if (!disks.isComplete) return undefined;
   const writes = disks.writes.filter((write) => write.node === node && write.atUs < atUs);

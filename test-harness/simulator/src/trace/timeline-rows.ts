@@ -2,10 +2,10 @@ import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { TraceEvent } from './event.ts';
 import { joinedFaults } from './joined-faults.ts';
-import { mentionedTimes, mentionedTokens, selectNews, upToStory } from './news.ts';
-import { readMessage, sayShape, scopeOf } from './message-event.ts';
+import { mentionedTimes, mentionedTokens, selectKeyEvents, upToCitedEvents } from './key-events.ts';
+import { readMessage, describeMessageKind, scopeOf } from './message-event.ts';
 import { listOf, Phrases } from './phrases.ts';
-import { sayLoss, sayRpc, type Rpc } from './rpc.ts';
+import { describeLoss, describeRpc, type Rpc } from './rpc.ts';
 import { representatives, summaryOf, type Representative } from './silent-links.ts';
 import { textShape, visibleText } from './visible-text.ts';
 import { say } from './words.ts';
@@ -55,7 +55,7 @@ const DETAIL_SHARE = 0.7;
  * Lays out about `limit` rows. The last events appear in detail, and earlier ones only if they are landmarks.
  * Repeated rows are folded.
  *
- * @param toEnd see {@link selectNews}.
+ * @param toEnd see {@link selectKeyEvents}.
  * @param phrases receives the phrases of the rows.
  */
 export function timelineRows(
@@ -64,10 +64,10 @@ export function timelineRows(
   toEnd: boolean = false,
   phrases: Phrases = new Phrases(),
 ): Row[] {
-  const news = selectNews(events, Math.max(limit * 8, 300), toEnd);
+  const news = selectKeyEvents(events, Math.max(limit * 8, 300), toEnd);
   phrases.addEvents(news);
   const first = layOut({ events, news, more: new Map(), phrases }, limit);
-  const story = toEnd ? undefined : upToStory(news);
+  const story = toEnd ? undefined : upToCitedEvents(news);
   const storyEnd = story?.at(-2)?.sequence ?? Infinity;
   if (story !== undefined && storyEnd < first.detailFrom) return timelineRows(story, limit, false, phrases);
   const shown = new Set(news);
@@ -164,7 +164,7 @@ function markRoutine(rows: readonly Row[], { events, phrases }: Selection, strip
     const lastsUs = row.atUs - before.atUs;
     if (hidden < ROUTINE_EVENTS || lastsUs < ROUTINE_US) return [row];
     const between = events.slice(after(events, before.sequence), after(events, row.sequence - 1));
-    const messages = summaryOf(between, (message) => sayShape(strip(message)));
+    const messages = summaryOf(between, (message) => describeMessageKind(strip(message)));
     const facts = { time: seconds(lastsUs), count: hidden };
     const text =
       messages.length === 0 ? say('routine', facts) : say('routine messages', { ...facts, messages });
@@ -312,11 +312,11 @@ function messageRow(event: TraceEvent, { news, more, phrases }: Selection, strip
     return [{ kind: 'quiet', atUs: event.atUs, sequence: event.sequence, text: visibleText(event.text) }];
   }
   const ends = { from: part.from, node: part.to, atUs: event.atUs, sequence: event.sequence };
-  const message = sayRpc(strip(part));
+  const message = describeRpc(strip(part));
   const { loss = 'lost' } = part;
   const textOf = (said: string | Sentence): string => phrases.add(withMore(said, more.get(event)));
   if (event.kind === 'lost') {
-    const known = say('lost because', { message, why: sayLoss(loss, visibleText(part.to)) });
+    const known = say('lost because', { message, why: describeLoss(loss, visibleText(part.to)) });
     return [{ kind: 'lost', ...ends, text: textOf(loss === 'lost' ? message : known) }];
   }
   const same = news.filter(({ message }) => message === event.message);
@@ -401,13 +401,13 @@ function foldRow(pattern: readonly Row[], last: Row, times: number, phrases: Phr
   const text =
     pattern.length === 1
       ? // The last row of a series shows the latest state.
-        say('the last', { again, row: sayRow(last, phrases) })
+        say('the last', { again, row: describeRow(last, phrases) })
       : say('lines above', { count: pattern.length, again });
   return { kind: 'fold', atUs, sequence, text: phrases.add(text), isLandmark: pattern.every(isLandmarkRow) };
 }
 
 /** Returns a row's text, prefixed with its node or link. */
-export function sayRow({ kind, node = '', from, text }: Row, phrases: Phrases): string | Sentence {
+export function describeRow({ kind, node = '', from, text }: Row, phrases: Phrases): string | Sentence {
   const what = phrases.of(text);
   if (from !== undefined)
     return say(kind === 'lost' ? 'lost on a link' : 'of a link', { from, to: node, what });

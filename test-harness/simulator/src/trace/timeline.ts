@@ -2,19 +2,19 @@ import type { NodeId } from '@lockstep/api';
 import type { Phrase } from '@lockstep/sentences';
 import { isDeviceCall, type TraceEvent, type TraceKind, type WhyStep } from './event.ts';
 import { hundredths } from './history.ts';
-import { nodesOf } from './news.ts';
+import { nodesOf } from './key-events.ts';
 import { packetOf, type Packet } from './packets.ts';
 import { Phrases } from './phrases.ts';
 import { foldSteps, type PlacedRow } from './repeated-steps.ts';
 import { lineBeside, LineIndex, placeOfStack } from './source-lines.ts';
-import { sayRow, timelineRows, unfoldedRows, type Row, type RowKind } from './timeline-rows.ts';
+import { describeRow, timelineRows, unfoldedRows, type Row, type RowKind } from './timeline-rows.ts';
 import { displayWidth, fit, visibleText, wrap } from './visible-text.ts';
 
 /** The style of a piece of text. It determines the color. */
 export type TimelineStyle = 'time' | 'lane' | 'message' | 'lost' | 'state' | 'log' | 'fault' | 'bad' | 'gap';
 
 /** A row's text, in English and as data. */
-export interface Said {
+export interface RowText {
   readonly kind: string;
   readonly text: string;
   readonly phrase?: Phrase;
@@ -36,7 +36,7 @@ export interface TimelineOptions {
   /** The phrases of the steps. Without them, steps can't be translated. */
   readonly phrases?: Phrases;
   /** Translates a row. */
-  readonly say?: (row: Said) => string;
+  readonly say?: (row: RowText) => string;
   /** Draws with ASCII characters only, for simple terminals. */
   readonly ascii?: boolean;
   /** Colors a piece of text. It must not change the text's width. */
@@ -321,7 +321,7 @@ class Canvas {
     this.#paint = options.paint ?? ((_, text) => text);
     const { phrases, say } = options;
     this.#say = (row) => {
-      const said = sayRow(row, phrases);
+      const said = describeRow(row, phrases);
       const phrase = typeof said === 'string' ? {} : { phrase: said };
       return say === undefined
         ? String(said)

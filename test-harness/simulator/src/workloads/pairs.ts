@@ -6,8 +6,9 @@ import type { ClientMachine, Task } from '../clients/client-machine.ts';
  * Here each ordered pair of operations meets on one key on purpose, and both know the current version.
  */
 
-/** The situation that {@link meetInPairs} reports. */
-export const PAIRS_MET = 'each pair of operations met on one key, and each conditional write won a meeting';
+/** The situation that {@link overlapPairs} reports. */
+export const PAIRS_OVERLAPPED =
+  'each pair of operations met on one key, and each conditional write won a meeting';
 
 /** What two operations compete for: a key at its current version. Transactions also use the `other` key. */
 export interface Contest {
@@ -40,7 +41,7 @@ export function singleOperations(token: () => string): Contender<KvClerk>[] {
   ];
 }
 
-/** How a lab runs {@link meetInPairs}. */
+/** How a lab runs {@link overlapPairs}. */
 export interface PairsOptions<Machine, Clerk> {
   readonly contenders: readonly Contender<Clerk>[];
   /** Returns different keys for each contender. It's called once for each round. */
@@ -52,10 +53,10 @@ export interface PairsOptions<Machine, Clerk> {
 }
 
 /**
- * Starts each operation while each other one is in progress, and returns whether that led to {@link PAIRS_MET}. In one
+ * Starts each operation while each other one is in progress, and returns whether that led to {@link PAIRS_OVERLAPPED}. In one
  * round, the same first operation meets all second ones, each on its own key. The judges check the results.
  */
-export async function meetInPairs<
+export async function overlapPairs<
   Clerk extends KvClerk,
   Machine extends ClientMachine & { makeClerk(): Clerk },
 >(options: PairsOptions<Machine, Clerk>): Promise<boolean> {

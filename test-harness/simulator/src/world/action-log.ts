@@ -1,7 +1,7 @@
 import type { RunAction } from '../suite/run.ts';
 
 /** A longer list might not fit in a child's result. */
-const MOST_ACTIONS = 60_000;
+const MAX_ACTIONS = 60_000;
 
 /** Lists what happens in a run, to compare it with a run of other code. It's much cheaper than a recording. */
 export class ActionLog {
@@ -13,6 +13,6 @@ export class ActionLog {
   }
 
   add(kind: RunAction[0], place: string | number, value: number): void {
-    if (this.actions.length < MOST_ACTIONS) this.actions.push([kind, this.#clock.nowUs, place, value]);
+    if (this.actions.length < MAX_ACTIONS) this.actions.push([kind, this.#clock.nowUs, place, value]);
   }
 }

@@ -12,7 +12,7 @@ const WORD = /^[a-z][a-z_-]{0,23}$/i;
 const DUPLICATES = new WeakSet<NodeWork>();
 
 /** What a node must do about an event that a script has seen. */
-export interface Watched {
+export interface EventWatch {
   readonly isHeld: boolean;
   /** Wakes the script. */
   readonly notify: () => void;
@@ -40,7 +40,7 @@ export class Arrivals {
   }
 
   /** Called when an event reaches its node. */
-  meet(work: NodeWork): Watched | undefined {
+  meet(work: NodeWork): EventWatch | undefined {
     const kind = DUPLICATES.has(work) ? undefined : this.#kindOf(work);
     if (kind === undefined) return undefined;
     let isHeld = false;

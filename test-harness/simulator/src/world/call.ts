@@ -1,8 +1,8 @@
 import { RpcError, type RpcErrorCode } from '@lockstep/api';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
-import type { Sent } from '../trace/record.ts';
+import type { SentFact } from '../trace/record.ts';
 import { say } from '../trace/words.ts';
-import type { Account } from './accounts.ts';
+import type { NodeCounters } from './node-counters.ts';
 import type { Incarnation } from './incarnation.ts';
 import { NodeWork } from './node-work.ts';
 import type { SimNode } from './node.ts';
@@ -20,7 +20,7 @@ export class Call {
   readonly scope: string;
   readonly method: string;
   /** The counters of the caller's scope. */
-  readonly account: Account;
+  readonly account: NodeCounters;
   /** When the call times out, in µs. */
   deadlineUs: number;
   /** The promise that the caller awaits. */
@@ -33,7 +33,7 @@ export class Call {
   weight = 1;
   done = false;
   /** Set only in a run that keeps a record. */
-  fact: Sent | undefined = undefined;
+  fact: SentFact | undefined = undefined;
   #resolve: (value: unknown) => void = ignore;
   #reject: (error: RpcError) => void = ignore;
 

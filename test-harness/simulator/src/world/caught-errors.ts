@@ -1,5 +1,5 @@
 import type { CallStack } from '../trace/call-stack.ts';
-import type { Caught } from '../trace/record.ts';
+import type { CaughtErrorFact } from '../trace/record.ts';
 import { describeThrown } from './thrown.ts';
 import type { World } from './world.ts';
 
@@ -10,9 +10,9 @@ const PROGRAMMING_ERROR = /^(?:(?:Type|Range|Reference)Error|NotPlainData)\b/;
 const MAX_ERRORS = 50;
 
 /** Collects the different programming errors that the code catches. Returns a function that stops, and lists them. */
-export function watchCaughtErrors(world: World, calls: CallStack): () => Caught[] {
+export function watchCaughtErrors(world: World, calls: CallStack): () => CaughtErrorFact[] {
   const { catches } = calls;
-  const found = new Map<string, Caught>();
+  const found = new Map<string, CaughtErrorFact>();
   catches.listener = (thrown, line) => {
     const { running, nowUs, cause: event } = world;
     const { text: error } = describeThrown(thrown, world.isProxy);

@@ -7,7 +7,7 @@ import { hostWork } from './host-work.ts';
  * A copy of a value that passes between nodes, devices and the script. Every message needs one, so a single pass
  * copies, measures and hashes it. A test checks that the size matches the canonical encoding.
  */
-export interface Copied {
+export interface ValueCopy {
   value: unknown;
   /** The size in the canonical encoding. */
   bytes: number;
@@ -35,7 +35,7 @@ export const lastCopy = { bytes: 0, hash: 0 };
 export const allCopies = { bytes: 0 };
 
 /** Like {@link copyPlain}, but returns the size and hash together with the copy. */
-export function copyValue(value: unknown, what: string): Copied {
+export function copyValue(value: unknown, what: string): ValueCopy {
   const copy = copyPlain(value, what);
   return { value: copy, bytes: lastCopy.bytes, hash: lastCopy.hash };
 }

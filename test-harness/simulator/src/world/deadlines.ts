@@ -1,5 +1,5 @@
 import { CallFailure, type Call } from './call.ts';
-import { Scheduled } from './world.ts';
+import { ScheduledEvent } from './world.ts';
 import type { World } from './world.ts';
 
 /**
@@ -25,7 +25,7 @@ export class Deadlines {
   }
 }
 
-class DurationQueue extends Scheduled {
+class DurationQueue extends ScheduledEvent {
   readonly #world: World;
   readonly #durationUs: number;
   #calls: Call[] = [];

@@ -9,7 +9,7 @@ import { makeDraw } from './draw.ts';
 import { MAX_NODES } from './network.ts';
 import type { Incarnation } from './incarnation.ts';
 import { NodeWork } from './node-work.ts';
-import { CODE, Scheduled } from './world.ts';
+import { CODE, ScheduledEvent } from './world.ts';
 import type { World } from './world.ts';
 
 /**
@@ -199,7 +199,7 @@ function handleCall(
 }
 
 /** An event on a device: an incoming call, or something the device scheduled. */
-class DeviceEvent extends Scheduled {
+class DeviceEvent extends ScheduledEvent {
   readonly #source: number;
   readonly #hash: number;
   readonly #body: () => void;

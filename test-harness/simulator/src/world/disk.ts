@@ -4,20 +4,20 @@ import { SITE } from './chooser.ts';
 import type { Accessor } from '../trace/disk-history.ts';
 import type { DiskRead, DiskWrite } from '../trace/disk-log.ts';
 import { preview } from '../trace/preview.ts';
-import type { Wrote } from '../trace/record.ts';
+import type { DiskWriteFact } from '../trace/record.ts';
 import { say } from '../trace/words.ts';
 import { copyValue } from './copy.ts';
-import type { Copied } from './copy.ts';
+import type { ValueCopy } from './copy.ts';
 import { crossing } from './crossing.ts';
 import { keyOf } from './fact-log.ts';
-import type { Past } from './happened-before.ts';
+import type { CausalPast } from './happened-before.ts';
 import type { DiskDraw, DiskModel } from '../faults/disk-model.ts';
 import { hostWork, WORK_STEPS } from './host-work.ts';
 import type { Incarnation } from './incarnation.ts';
 import { NodeWork } from './node-work.ts';
 import type { SimNode, WritesAtCrash } from './node.ts';
 import { MILLION } from './network.ts';
-import { CODE, Scheduled } from './world.ts';
+import { CODE, ScheduledEvent } from './world.ts';
 import type { World } from './world.ts';
 
 /** A stored value. */
@@ -53,9 +53,9 @@ interface PendingWrite {
   /** The result of `kindsOf` for the entries, once a search has asked for it. */
   kinds?: ReadonlySet<string>;
   /** What the node knew when it submitted the batch; see `HappenedBefore`. */
-  readonly past: Past | undefined;
+  readonly past: CausalPast | undefined;
   /** Set only in a run that keeps a record. */
-  fact?: Wrote | undefined;
+  fact?: DiskWriteFact | undefined;
   /** Set only in a run that records a history. */
   logged?: DiskWrite[] | undefined;
   readonly resolve: () => void;
@@ -177,7 +177,7 @@ export class SimDisk {
     );
   }
 
-  #logRead(scope: string, name: string, found: Wrote['entries']): DiskRead | undefined {
+  #logRead(scope: string, name: string, found: DiskWriteFact['entries']): DiskRead | undefined {
     const disks = this.#node.world.recorder?.history?.disks;
     return disks?.read(this.#accessor, keyOf(scope, name), withScope(scope, found));
   }
@@ -313,7 +313,7 @@ export class SimDisk {
     return new Promise(crossing(world.crossings, submit));
   }
 
-  #account(scope: string, incarnation: Incarnation, copied: Copied): void {
+  #account(scope: string, incarnation: Incarnation, copied: ValueCopy): void {
     const accounts = [this.#node.account, incarnation.scopes.get(scope)?.account];
     for (const account of accounts) {
       if (account === undefined) continue;
@@ -334,7 +334,7 @@ export class SimDisk {
 }
 
 /** The disk finishes a write on time, even if the node is busy. */
-class WriteEnd extends Scheduled {
+class WriteEnd extends ScheduledEvent {
   readonly #disk: SimDisk;
   readonly #write: PendingWrite;
 
@@ -414,18 +414,18 @@ function writingName({ operation }: PendingWrite): string {
   return `writing/${operation}`;
 }
 
-function toEntries(batch: Copied): PendingWrite['entries'] {
+function toEntries(batch: ValueCopy): PendingWrite['entries'] {
   return Object.entries(batch.value as Record<string, unknown>).map(([name, value]) => [
     name,
     value === undefined ? undefined : new Entry(name, value),
   ]);
 }
 
-function valuesOf(entries: PendingWrite['entries']): Wrote['entries'] {
+function valuesOf(entries: PendingWrite['entries']): DiskWriteFact['entries'] {
   return entries.map(([name, entry]) => [name, entry?.value]);
 }
 
-function withScope(scope: string, entries: Wrote['entries']): Wrote['entries'] {
+function withScope(scope: string, entries: DiskWriteFact['entries']): DiskWriteFact['entries'] {
   return entries.map(([name, value]) => [keyOf(scope, name), value]);
 }
 

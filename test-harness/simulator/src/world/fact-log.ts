@@ -6,14 +6,14 @@ import type {
   Fact,
   Origin,
   PendingTimer,
-  Received,
-  Replied,
-  Returned,
+  ReceivedFact,
+  RepliedFact,
+  ReturnedFact,
   RunRecord,
-  Sent,
+  SentFact,
   Stamp,
-  Used,
-  Wrote,
+  DeviceCallFact,
+  DiskWriteFact,
 } from '../trace/record.ts';
 import type { Call } from './call.ts';
 import { LockLog } from './lock-log.ts';
@@ -61,7 +61,7 @@ export class FactLog {
   readonly #items = { messages: 0, writes: 0 };
   #isSampled = false;
   #uses = 0;
-  #handling: { readonly sequence: number; readonly fact: Received | Returned } | undefined;
+  #handling: { readonly sequence: number; readonly fact: ReceivedFact | ReturnedFact } | undefined;
 
   constructor(world: World) {
     this.#world = world;
@@ -102,7 +102,7 @@ export class FactLog {
     this.#isSampled ||= call.weight > 1;
     const { nowUs, cause: event } = this.#world;
     const { during, lines, within } = this.#origin;
-    call.fact = this.#addMessage<Sent>({
+    call.fact = this.#addMessage<SentFact>({
       kind: 'sent',
       node: call.caller.node.id,
       atMs: nowUs / 1000,
@@ -121,7 +121,7 @@ export class FactLog {
     this.waits.sent(call.fact);
   }
 
-  received({ fact: call }: Call): Received | undefined {
+  received({ fact: call }: Call): ReceivedFact | undefined {
     if (call === undefined) return undefined;
     const { nowUs, cause: event } = this.#world;
     const fact = this.#addMessage({ kind: 'received', node: call.to, atMs: nowUs / 1000, event, call });
@@ -131,7 +131,7 @@ export class FactLog {
     return fact;
   }
 
-  replied(received: Received, message: Content & Origin, error: string | undefined): Replied {
+  replied(received: ReceivedFact, message: Content & Origin, error: string | undefined): RepliedFact {
     const { nowUs, cause: event } = this.#world;
     const { call, node } = received;
     const [atMs, value, bytes] = [nowUs / 1000, this.#valueOf(message), message.size];
@@ -152,7 +152,7 @@ export class FactLog {
     return fact;
   }
 
-  returned(reply: Replied, isInTime: boolean): void {
+  returned(reply: RepliedFact, isInTime: boolean): void {
     const { nowUs, cause: event } = this.#world;
     const { call } = reply;
     const atMs = nowUs / 1000;
@@ -174,20 +174,33 @@ export class FactLog {
   }
 
   /** The values must be the disk's own copies, which never change. */
-  wrote(node: NodeId, scope: string, batch: Wrote['entries'], bytes: number): Wrote {
+  wrote(node: NodeId, scope: string, batch: DiskWriteFact['entries'], bytes: number): DiskWriteFact {
     const isKept = bytes <= SMALL_BYTES || this.#items.writes < MAX_ITEMS;
     if (isKept) this.#items.writes += itemsIn(batch);
     const entries = batch.map(
       ([name, value]) => [keyOf(scope, name), isKept || value === undefined ? value : OMITTED] as const,
     );
-    const fact: Wrote = { kind: 'wrote', ...this.#stamp(node), scope, entries, bytes, ...this.#origin };
+    const fact: DiskWriteFact = {
+      kind: 'wrote',
+      ...this.#stamp(node),
+      scope,
+      entries,
+      bytes,
+      ...this.#origin,
+    };
     this.#facts.push(fact);
     return fact;
   }
 
-  used(node: NodeId, name: string, args: unknown): Used | undefined {
+  used(node: NodeId, name: string, args: unknown): DeviceCallFact | undefined {
     if (++this.#uses > MAX_USES) return undefined;
-    const fact: Used = { kind: 'used', ...this.#stamp(node), name, args: this.keep(args), ...this.#origin };
+    const fact: DeviceCallFact = {
+      kind: 'used',
+      ...this.#stamp(node),
+      name,
+      args: this.keep(args),
+      ...this.#origin,
+    };
     this.#facts.push(fact);
     return fact;
   }
@@ -204,7 +217,7 @@ export class FactLog {
     this.#reads.set(node, known.add(`${isPrefix} ${key}`));
   }
 
-  durable(write: Wrote, batch: Wrote['entries']): void {
+  durable(write: DiskWriteFact, batch: DiskWriteFact['entries']): void {
     write.durableMs = this.#world.nowUs / 1000;
     const disk = this.#disks.getOrInsertComputed(write.node, () => new Map());
     for (const [name, value] of batch)
@@ -239,12 +252,12 @@ export class FactLog {
     this.waits.cancel(id);
   }
 
-  #handle(fact: Received | Returned): void {
+  #handle(fact: ReceivedFact | ReturnedFact): void {
     this.#handling = { sequence: this.#world.sequence, fact };
     this.#world.recorder?.lines?.handles(fact);
   }
 
-  get #origin(): Origin & Pick<Wrote, 'during'> {
+  get #origin(): Origin & Pick<DiskWriteFact, 'during'> {
     const during = this.#handling?.sequence === this.#world.sequence ? this.#handling.fact : undefined;
     const origin = this.#world.recorder?.lines?.origin;
     return { during, lines: origin?.lines, within: origin?.within };

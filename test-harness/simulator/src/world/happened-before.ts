@@ -15,14 +15,14 @@ type Knowledge = readonly (readonly number[])[];
  * What a process knows at the end of an event. All messages sent in that event share it. It stays mutable until the
  * event ends, because a judge may still add a mark after the node has sent a message.
  */
-export interface Past {
+export interface CausalPast {
   knowledge: Knowledge;
 }
 
 /** What a node or device knows as of the event `sequence`. */
 interface Process {
   sequence: number;
-  past: Past;
+  past: CausalPast;
   /** The last clock received from each process, so that we can skip merging the same clock twice. */
   readonly latest: (Knowledge | undefined)[];
   /** How many marks from each process the node had seen when it submitted its latest durable write. */
@@ -48,7 +48,7 @@ export class HappenedBefore implements Causality {
   }
 
   /** Returns the knowledge to attach to everything a process sends in the current event. */
-  sent(process: number): Past {
+  sent(process: number): CausalPast {
     const known = this.#process(process);
     if (known.sequence !== this.#world.sequence) {
       known.sequence = this.#world.sequence;
@@ -58,7 +58,7 @@ export class HappenedBefore implements Causality {
   }
 
   /** Merges the knowledge in a message into the receiver's. */
-  received(process: number, sender: number, { knowledge }: Past): void {
+  received(process: number, sender: number, { knowledge }: CausalPast): void {
     const { latest } = this.#process(process);
     if (latest[sender] === knowledge) return;
     latest[sender] = knowledge;
@@ -67,7 +67,7 @@ export class HappenedBefore implements Causality {
   }
 
   /** Records that a write is now durable. The write holds what the node knew when it was submitted. */
-  wrote(process: number, { knowledge }: Past): void {
+  wrote(process: number, { knowledge }: CausalPast): void {
     const known = this.#process(process);
     known.stored = laterOf(known.stored, rowOf(knowledge, process));
   }

@@ -2,7 +2,7 @@ import type { Implementation } from '../suite/run.ts';
 import type { BootContext, Lab } from '../suite/types.ts';
 import { ViolationError } from '../suite/verdict.ts';
 import { broken } from '../suite/words.ts';
-import type { Account } from './accounts.ts';
+import type { NodeCounters } from './node-counters.ts';
 import type { SimNode } from './node.ts';
 import { atTestLine, thrownByTest } from './test-errors.ts';
 import { describeThrown } from './thrown.ts';
@@ -11,7 +11,7 @@ import type { CrashTime, Failure, World } from './world.ts';
 /** The service and the counters of one scope in one boot. */
 export interface ScopeState {
   service: object | undefined;
-  readonly account: Account;
+  readonly account: NodeCounters;
 }
 
 /** A call whose handler is still running. */

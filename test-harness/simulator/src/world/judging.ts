@@ -5,7 +5,7 @@
  * An *advisory* judge can't fail a run. It notices a likely cause, such as a vote for an outdated log. If the run fails
  * later, the report starts from that cause.
  */
-import { worded } from '@lockstep/sentences';
+import { withPhrase } from '@lockstep/sentences';
 import { propertyOf } from '../suite/properties.ts';
 import type { Judge, Moment, Observation, ScriptWorld } from '../suite/types.ts';
 import { cut, cutPhrase } from '../trace/bounded.ts';
@@ -17,11 +17,11 @@ import type { Incarnation } from './incarnation.ts';
 import { toVerdict } from './outcome.ts';
 import { reworded, rewordedViolation } from './reworded.ts';
 import type { Setup } from './setup.ts';
-import { watchUnbegun, type UnbegunWatch } from './unbegun.ts';
+import { watchUnstartedWork, type UnstartedWorkWatch } from './unstarted-work.ts';
 import { CODE, type World } from './world.ts';
 
 /** Passes a run's observations to the lab's judges, and reaches the verdict. */
-export class Judging {
+export class JudgePanel {
   /** The observations so far, if the test's own checks may read them. */
   readonly observed: Observation[] | undefined;
   /** The first violation that an advisory judge found. */
@@ -29,7 +29,7 @@ export class Judging {
   readonly #setup: Setup;
   #judges: readonly Judge[] = [];
   /** An advisory judge that notices work which the student hasn't begun. */
-  #unbegun: UnbegunWatch | undefined;
+  #unbegun: UnstartedWorkWatch | undefined;
   #isFinished = false;
 
   constructor(setup: Setup) {
@@ -40,7 +40,7 @@ export class Judging {
   start(world: World, scriptWorld: ScriptWorld): void {
     const { options, test } = this.#setup;
     const judges = options.lab.judges(scriptWorld);
-    this.#unbegun = watchUnbegun(options.lab, test.id, world, scriptWorld);
+    this.#unbegun = watchUnstartedWork(options.lab, test.id, world, scriptWorld);
     this.#judges = [...judges, this.#unbegun];
   }
 
@@ -118,7 +118,7 @@ export class Judging {
     if (this.explanation !== undefined) return;
     const violation = boundedViolation(rewordedViolation(broken, world.vocabulary));
     this.explanation = { ...violation, atMs: world.nowUs / 1000 };
-    const what = worded(violation.message, violation.phrase);
+    const what = withPhrase(violation.message, violation.phrase);
     const text = say('broken', { property: textOf(propertyOf(violation).headline), what });
     world.trace('note', violation.node, text);
   }

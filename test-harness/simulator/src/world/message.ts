@@ -2,10 +2,10 @@ import type { Sentence } from '@lockstep/sentences';
 import type { ContentText } from '../trace/content-texts.ts';
 import { describeMessage } from '../trace/message-event.ts';
 import type { Recorder } from '../trace/recorder.ts';
-import { sayRpc, type Loss, type Rpc } from '../trace/rpc.ts';
+import { describeRpc, type Loss, type Rpc } from '../trace/rpc.ts';
 import type { Call } from './call.ts';
 import type { FactLog } from './fact-log.ts';
-import type { Past } from './happened-before.ts';
+import type { CausalPast } from './happened-before.ts';
 import type { Incarnation } from './incarnation.ts';
 import { NodeWork } from './node-work.ts';
 import type { SimNode } from './node.ts';
@@ -21,7 +21,7 @@ export abstract class Message extends NodeWork {
   /** The message's position among those on its link. */
   number = 0;
   /** The events that happened before the send, if a judge asks for them. */
-  past: Past | undefined = undefined;
+  past: CausalPast | undefined = undefined;
   private text: ContentText | undefined = undefined;
   private described: { readonly rpc: Rpc; readonly said: Sentence } | undefined = undefined;
 
@@ -131,7 +131,7 @@ export abstract class Message extends NodeWork {
     const ends = { from: this.from.id, to: this.node.id };
     // The send and the delivery share one sentence, which saves time and memory.
     const rpc = this.described?.rpc ?? this.describe(this.textIn(recorder).preview);
-    this.described ??= { rpc, said: sayRpc(rpc) };
+    this.described ??= { rpc, said: describeRpc(rpc) };
     const node = kind === 'deliver' ? ends.to : ends.from;
     const { text, phrase } =
       loss === undefined

@@ -2,13 +2,13 @@ import { say } from '../trace/words.ts';
 import type { Call } from './call.ts';
 import type { Incarnation } from './incarnation.ts';
 import type { SimNode } from './node.ts';
-import { Scheduled, type World } from './world.ts';
+import { ScheduledEvent, type World } from './world.ts';
 
 /**
  * An event on a node, such as a message, a timer or a finished write. When its time comes, `fire` hands it to the node.
  * The node calls `execute` once it's free, or `drop` if it's down.
  */
-export abstract class NodeWork extends Scheduled {
+export abstract class NodeWork extends ScheduledEvent {
   readonly node: SimNode;
   /** The boot that this event is for. A reboot cancels the event. If undefined, any boot can receive it. */
   readonly incarnation: Incarnation | undefined;

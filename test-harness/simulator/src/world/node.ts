@@ -10,12 +10,12 @@ import type { CallContext, NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { TraceHash } from '../trace/hash.ts';
 import { say } from '../trace/words.ts';
-import { Account } from './accounts.ts';
+import { NodeCounters } from './node-counters.ts';
 import type { SimDisk } from './disk.ts';
 import type { Incarnation } from './incarnation.ts';
 import { NodeClock } from './node-clock.ts';
 import type { NodeWork } from './node-work.ts';
-import { CODE, Scheduled, type World } from './world.ts';
+import { CODE, ScheduledEvent, type World } from './world.ts';
 
 /** How long a node takes to handle an event, in µs. */
 export const EVENT_COST_US = 5;
@@ -56,8 +56,8 @@ export class SimNode {
   /** The context that handlers get when this node calls them. */
   readonly callContext: CallContext;
   readonly clock = new NodeClock();
-  readonly account = new Account();
-  readonly #scopeAccounts = new Map<string, Account>();
+  readonly account = new NodeCounters();
+  readonly #scopeAccounts = new Map<string, NodeCounters>();
   /** The number of messages sent and writes submitted in all boots, until `isSpared` is set. */
   effects = 0;
   /** True once the script has cancelled the node's crash. */
@@ -102,10 +102,10 @@ export class SimNode {
   }
 
   /** Returns the counters of one scope, across all boots. */
-  scopeAccount(scope: string): Account {
+  scopeAccount(scope: string): NodeCounters {
     let account = this.#scopeAccounts.get(scope);
     if (account === undefined) {
-      account = new Account();
+      account = new NodeCounters();
       this.#scopeAccounts.set(scope, account);
     }
     return account;
@@ -298,7 +298,7 @@ export class SimNode {
 }
 
 /** The moment at which a busy node becomes free, and looks at its inbox. */
-class Wake extends Scheduled {
+class Wake extends ScheduledEvent {
   readonly #node: SimNode;
 
   constructor(node: SimNode) {

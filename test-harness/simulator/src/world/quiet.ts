@@ -3,7 +3,7 @@ import type { NodeId } from '@lockstep/api';
 import { promptDisk } from '../faults/disk.ts';
 import { rejectInOwnTest } from '../suite/check-log.ts';
 import { noteHeadroom } from '../suite/headroom.ts';
-import type { QuietPeriod, QuietStall, Undone } from '../suite/quiet.ts';
+import type { QuietPeriod, QuietStall, PendingWork } from '../suite/quiet.ts';
 import type { ScriptWorld } from '../suite/types.ts';
 import type { Violation } from '../suite/verdict.ts';
 import { broken, say, textOf } from '../suite/words.ts';
@@ -68,7 +68,7 @@ export async function keepQuiet(
 }
 
 function leftUndone(
-  { what, actors, lead }: Undone,
+  { what, actors, lead }: PendingWork,
   { without, withinMs }: QuietPeriod,
   sinceMs: number,
 ): Violation {

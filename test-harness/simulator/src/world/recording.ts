@@ -8,7 +8,7 @@ import type { Lab } from '../suite/types.ts';
 import type { Verdict } from '../suite/verdict.ts';
 import { cutPhrase } from '../trace/bounded.ts';
 import { OMITTED, type Fact, type RunRecord } from '../trace/record.ts';
-import { Account } from './accounts.ts';
+import { NodeCounters } from './node-counters.ts';
 import { RecordingChooser, type Choice } from './chooser.ts';
 import { isSmallAndCodeFree } from './code-free.ts';
 import { previewOf } from './host.ts';
@@ -55,7 +55,7 @@ export function resultOf(world: World, setup: Setup, verdict: Verdict, bounds: B
     traceHash: world.hash.hex,
     simulatedMs: world.nowUs / 1000,
     // The total includes the events of the script and the devices.
-    counters: { ...Account.sum(world.nodes.map(({ account }) => account)), events: world.sequence },
+    counters: { ...NodeCounters.sum(world.nodes.map(({ account }) => account)), events: world.sequence },
     ...(world.quietPeriods > 0 && { quietPeriods: world.quietPeriods }),
     faults: Object.fromEntries([...world.faults].sort(([a], [b]) => (a < b ? -1 : 1))),
     bounds: [...bounds],

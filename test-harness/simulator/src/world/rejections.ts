@@ -1,9 +1,9 @@
 import type { RejectionListener } from './engine.ts';
 import type { Incarnation } from './incarnation.ts';
 import { boundedViolation, ViolationError } from '../suite/verdict.ts';
-import type { Threw } from '../trace/record.ts';
+import type { ThrownErrorFact } from '../trace/record.ts';
 import { describeThrown } from './thrown.ts';
-import { Scheduled } from './world.ts';
+import { ScheduledEvent } from './world.ts';
 import type { Failure, World } from './world.ts';
 
 /** How long a rejection may stay unhandled before it counts as a crash, in virtual ms. */
@@ -61,7 +61,7 @@ export class Rejections implements RejectionListener {
    * The first exception that was still uncaught when the run ended. It may not have failed the run by itself, if its
    * node crashed or the run ended within the grace period. Even so, it's the likely cause of the failure.
    */
-  firstUncaught(): Threw | undefined {
+  firstUncaught(): ThrownErrorFact | undefined {
     if (this.#world === undefined) return undefined;
     for (const { incarnation, reason, atMs, event, isOverdue } of this.#uncaught.values()) {
       // The lab's own checks throw these on a client's machine. No student could catch one.
@@ -111,7 +111,7 @@ export class Rejections implements RejectionListener {
   }
 }
 
-class GraceEnd extends Scheduled {
+class GraceEnd extends ScheduledEvent {
   readonly #check: () => void;
 
   constructor(check: () => void) {

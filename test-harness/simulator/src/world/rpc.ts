@@ -12,10 +12,10 @@ import type { RpcErrorCode } from '@lockstep/api';
 import { broken } from '../suite/words.ts';
 import { cut } from '../trace/bounded.ts';
 import type { HandledRequest } from '../trace/line-recorder.ts';
-import type { Received, Replied } from '../trace/record.ts';
+import type { ReceivedFact, RepliedFact } from '../trace/record.ts';
 import type { Rpc } from '../trace/rpc.ts';
 import { say } from '../trace/words.ts';
-import type { Account } from './accounts.ts';
+import type { NodeCounters } from './node-counters.ts';
 import type { Call } from './call.ts';
 import { copyPlain, lastCopy } from './copy.ts';
 import type { FactLog } from './fact-log.ts';
@@ -58,7 +58,7 @@ function transmit(
   to: SimNode,
   call: Call,
   message: Message,
-  scopeAccount: Account,
+  scopeAccount: NodeCounters,
 ): void {
   const { network } = world;
   const { bytes } = message;
@@ -142,7 +142,7 @@ class Request extends Message {
   readonly code = CODE.request;
   readonly isRequest = true;
   /** This delivery, in a run that keeps a record. */
-  fact: Received | undefined = undefined;
+  fact: ReceivedFact | undefined = undefined;
   /** The student's handler, in a run that records lines. */
   handled: HandledRequest | undefined = undefined;
 
@@ -316,9 +316,9 @@ class Reply extends Message {
   readonly isRequest = false;
   readonly #error: Refusal | undefined;
   /** The delivery that this reply answers, and the reply itself, in a run that keeps a record. */
-  received: Received | undefined = undefined;
-  lines: Replied['lines'] = undefined;
-  #fact: Replied | undefined = undefined;
+  received: ReceivedFact | undefined = undefined;
+  lines: RepliedFact['lines'] = undefined;
+  #fact: RepliedFact | undefined = undefined;
 
   constructor(call: Call, content: unknown, size: number, hash: number, error: Refusal | undefined) {
     super(call.caller.node, call.caller, call, content, size, hash);

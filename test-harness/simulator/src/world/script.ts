@@ -11,7 +11,7 @@ import type { AwaitedMessage, HeldMessage, MessageAction } from '../suite/awaite
 import type { BoundResult } from '../suite/run.ts';
 import { isScalesNote } from '../trace/hints.ts';
 import { say } from '../trace/words.ts';
-import { Account } from './accounts.ts';
+import { NodeCounters } from './node-counters.ts';
 import { SITE } from './chooser.ts';
 import { copyValue } from './copy.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
@@ -30,7 +30,7 @@ import { deriveNonce } from './streams.ts';
 import { atTestLine, thrownByTest } from './test-errors.ts';
 import type { Cuts } from './cuts.ts';
 import { EventWaits, Waits } from './waits.ts';
-import { CODE, Scheduled } from './world.ts';
+import { CODE, ScheduledEvent } from './world.ts';
 import type { World } from './world.ts';
 
 /** The number that the script uses for breaking ties between events. */
@@ -112,7 +112,7 @@ export class ScriptScheduler {
   }
 }
 
-class ScriptStep extends Scheduled {
+class ScriptStep extends ScheduledEvent {
   readonly #resume: () => void;
 
   constructor(resume: () => void) {
@@ -379,7 +379,9 @@ function countersOf(
 ): ReturnType<ScriptWorld['counters']> {
   const nodes = id === undefined ? world.nodes : [world.node(id)];
   world.facts?.add(id ?? '', { kind: 'measured', what: 'counters', scope });
-  return Account.sum(nodes.map((node) => (scope === undefined ? node.account : node.scopeAccount(scope))));
+  return NodeCounters.sum(
+    nodes.map((node) => (scope === undefined ? node.account : node.scopeAccount(scope))),
+  );
 }
 
 function invoke<R>(

@@ -11,7 +11,7 @@ import { HistoryRecorder } from '../trace/history.ts';
 import { Recorder } from '../trace/recorder.ts';
 import { Thinning } from '../trace/thinning.ts';
 import { ActionLog } from './action-log.ts';
-import { Census } from './census.ts';
+import { RepeatDetector } from './repeat-detector.ts';
 import { chooserOf, RecordingChooser, SITE, type Choice, type Chooser } from './chooser.ts';
 import { SimDisk } from './disk.ts';
 import { makeDraw } from './draw.ts';
@@ -76,7 +76,7 @@ export function buildWorld(
     onNodeEvent: options.onNodeEvent,
     onNodeLook: options.onNodeLook,
   });
-  world.census = onRepeat && new Census(onRepeat);
+  world.census = onRepeat && new RepeatDetector(onRepeat);
   world.stopsFlood = options.stopsFlood === true;
   world.testFrames = options.testFrames;
   if (options.explore === true) world.novelty = new Novelty();

@@ -1,7 +1,15 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { BootContext } from '../suite/types.ts';
-import type { Blocked, Received, Replied, Returned, Sent, Stamp, Wait } from '../trace/record.ts';
+import type {
+  BlockedGoroutine,
+  ReceivedFact,
+  RepliedFact,
+  ReturnedFact,
+  SentFact,
+  Stamp,
+  Wait,
+} from '../trace/record.ts';
 import { isOnlyTimed } from '../trace/record.ts';
 import { say } from '../trace/words.ts';
 import type { Incarnation } from './incarnation.ts';
@@ -28,7 +36,7 @@ export class WaitLog {
   #ended: Wait[] = [];
   readonly #open = new Map<object, Wait>();
   readonly #wakings = new Map<string, Sentence>();
-  readonly #inFlight = new WeakMap<Sent | Replied, Wait>();
+  readonly #inFlight = new WeakMap<SentFact | RepliedFact, Wait>();
   /** The event that started the current step, and the wait that it ended. A scheduler's timer ends none. */
   #woken: { readonly sequence: number; readonly event: number; readonly by?: Wait } | undefined;
 
@@ -96,7 +104,7 @@ export class WaitLog {
   }
 
   /** Only the goroutine that a timer woke continues a chain of causes. The others were woken by this step itself. */
-  #resume(woken: readonly Blocked[]): void {
+  #resume(woken: readonly BlockedGoroutine[]): void {
     const { nowUs, sequence, recorder } = this.#world;
     const atMs = nowUs / 1000;
     const waits = woken.map((id) => this.#open.get(id)).filter((wait) => wait !== undefined);
@@ -131,21 +139,21 @@ export class WaitLog {
     for (const [id, wait] of this.#open) if (wait.node === node) this.#open.delete(id);
   }
 
-  sent(call: Sent): void {
+  sent(call: SentFact): void {
     this.begin(call, call.node, { kind: 'call', call });
   }
 
-  replied(reply: Replied): void {
+  replied(reply: RepliedFact): void {
     if (this.#open.has(reply.call))
       this.#inFlight.set(reply, this.#startingNow(reply.node, { kind: 'reply', call: reply.call }));
   }
 
-  received(fact: Received): void {
+  received(fact: ReceivedFact): void {
     const wait = this.#open.get(fact.call) ?? this.#inFlight.get(fact.call);
     if (wait !== undefined) this.#wake({ ...wait, kind: 'request' }, fact);
   }
 
-  returned(fact: Returned): void {
+  returned(fact: ReturnedFact): void {
     const [call, reply] = [this.#open.get(fact.call), this.#inFlight.get(fact.reply)];
     this.#inFlight.delete(fact.reply);
     if (call === undefined || reply === undefined) return;
@@ -154,7 +162,7 @@ export class WaitLog {
   }
 
   /** A call ends without a reply. Its request may still arrive. */
-  timedOut(call: Sent): void {
+  timedOut(call: SentFact): void {
     const wait = this.#open.get(call);
     if (wait !== undefined && call.received === undefined) this.#inFlight.set(call, wait);
     this.end(call);

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { AwaitedEvent, MetEvent } from '../suite/awaited.ts';
+import type { AwaitedEvent, MatchedEvent } from '../suite/awaited.ts';
 import type { NodeWork } from './node-work.ts';
 
 /** What a script waits for: the n-th event of some kind, within a time limit. */
@@ -54,7 +54,7 @@ export class Waits<Kind, Met> {
 export type Overlap = 'arrival' | 'next write';
 
 /** Waits for events by kind. Kinds are numbered in the order in which they first occur in the run. */
-export class EventWaits extends Waits<number, MetEvent> {
+export class EventWaits extends Waits<number, MatchedEvent> {
   readonly #kinds = new Map<string, number>();
 
   /**

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import type { MessageFate } from '../faults/network-model.ts';
 
 /** A crash that the user added to the run. */
-export interface AskedCrash {
+export interface RequestedCrash {
   readonly node: NodeId;
   readonly atUs: number;
   /** When the node boots again. */
@@ -19,7 +19,7 @@ export interface AskedCrash {
  * - `timer:n2:45` moves timer 45 of n2. The value is the time in µs.
  */
 export class WhatIf {
-  readonly crashes: readonly AskedCrash[];
+  readonly crashes: readonly RequestedCrash[];
   readonly #overrides: Readonly<Record<string, number>>;
 
   private constructor(overrides: Readonly<Record<string, number>>) {

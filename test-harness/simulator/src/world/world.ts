@@ -34,7 +34,7 @@ import type { Incarnation } from './incarnation.ts';
 import type { SimNode } from './node.ts';
 import type { Novelty } from './novelty.ts';
 import type { ActionLog } from './action-log.ts';
-import type { Census } from './census.ts';
+import type { RepeatDetector } from './repeat-detector.ts';
 import type { Arrivals } from './arrivals.ts';
 import type { EventWaits, Overlap, Waits } from './waits.ts';
 import { rewordedViolation } from './reworded.ts';
@@ -52,7 +52,7 @@ const ROUTINE: ReadonlySet<TraceKind> = new Set(['timer', 'timeout', 'device', '
 export type CrashTime = 'running' | 'starting' | 'loading' | 'rejected' | 'rejected at its start';
 
 /** A scheduled event. `parent` is the trace event that caused it. */
-export abstract class Scheduled {
+export abstract class ScheduledEvent {
   parent = 0;
   abstract fire(world: World): void;
 }
@@ -91,7 +91,7 @@ export function describeViolation(violation: Violation): Pick<TraceEvent, 'text'
 }
 
 /** How a run ended. */
-export interface Ending {
+export interface RunEnding {
   readonly violation?: Failure;
   /** The violation with its events and its lead. */
   readonly reported?: Violation;
@@ -129,7 +129,7 @@ export class World {
   sequence = 0;
   /** The trace event that is recorded as the cause of the current activity. */
   cause = 0;
-  ending: Ending | undefined = undefined;
+  ending: RunEnding | undefined = undefined;
   /** A bug in the suite or the harness. If it is set, the run has no verdict. */
   defect: Error | undefined = undefined;
   /** The boot whose event is running, or `undefined` for events of the script and the world. */
@@ -149,7 +149,7 @@ export class World {
   /** Set if a search needs the run's features. */
   novelty: Novelty | undefined = undefined;
   /** See `RunOptions.onRepeat`. */
-  census: Census | undefined = undefined;
+  census: RepeatDetector | undefined = undefined;
   /** See `RunOptions.listsActions`. */
   actionLog: ActionLog | undefined = undefined;
   /** Set once a script has waited for an overlap. */
@@ -184,7 +184,7 @@ export class World {
   readonly onNodeEvent: ((node: NodeId, atMs: number) => void) | undefined;
   /** See `RunOptions`. */
   readonly onNodeLook: (() => void) | undefined;
-  readonly #heap = new EventHeap<Scheduled>();
+  readonly #heap = new EventHeap<ScheduledEvent>();
   readonly #byId = new Map<NodeId, SimNode>();
   #network: Network | undefined;
 
@@ -250,14 +250,14 @@ export class World {
    *
    * @param source a small integer that identifies a node, a link or the script.
    */
-  schedule(atUs: number, source: number, event: Scheduled): void {
+  schedule(atUs: number, source: number, event: ScheduledEvent): void {
     event.parent = this.cause;
     const tie = this.chooser.choose(SITE.tie, source, atUs, 0, MAX_TIE + 1);
     this.#heap.push(atUs, tie, event);
   }
 
   /** Visits the events that haven't run yet. This is slow. */
-  forEachScheduled(visit: (event: Scheduled) => void): void {
+  forEachScheduled(visit: (event: ScheduledEvent) => void): void {
     this.#heap.forEach(visit);
   }
 

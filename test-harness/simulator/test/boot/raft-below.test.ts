@@ -1,13 +1,13 @@
 import type { Host } from '@lockstep/api';
 import { describe, expect, it } from 'vitest';
-import { RaftBelow } from '../../src/services/index.ts';
+import { ObservedRaft } from '../../src/services/index.ts';
 import { ViolationError } from '../../src/suite/index.ts';
 
 /** Creates a server on a Raft whose `status()` returns this value. */
-async function serverOn(status: unknown): Promise<{ below: RaftBelow; shown: unknown[] }> {
+async function serverOn(status: unknown): Promise<{ below: ObservedRaft; shown: unknown[] }> {
   const shown: unknown[] = [];
   const raft = { start: () => undefined, status: () => status, snapshot: () => undefined };
-  const below = new RaftBelow(
+  const below = new ObservedRaft(
     {
       host: { scope: () => ({}) } as unknown as Host,
       layer: () => ({ default: () => raft }),

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { BaseCluster } from '../../src/cluster/index.ts';
 import { describeFailure } from '../../src/failure/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
-import { takeDeclaredParts, testsOf, type Undone } from '../../src/suite/index.ts';
+import { takeDeclaredParts, testsOf, type PendingWork } from '../../src/suite/index.ts';
 import { toyRun, type ToyNode } from '../world/toy.ts';
 
 /** The nodes that have received n1's value. */
@@ -12,7 +12,7 @@ const informed = new Set<NodeId>();
 class Cluster extends BaseCluster<ToyNode> {
   protected override readonly needsMajority = true;
 
-  protected override undone(present: readonly NodeId[]): Undone | undefined {
+  protected override undone(present: readonly NodeId[]): PendingWork | undefined {
     const behind = present.find((node) => node !== 'n1' && !informed.has(node));
     return behind === undefined ? undefined : { what: `${behind} lacks the value`, actors: ['n1', behind] };
   }
@@ -94,7 +94,7 @@ describe('a quiet period', () => {
         cluster.world.network.disconnect('n3');
         // Without n2, n1 goes on calling it.
         if (isCallingOthers) cluster.crash('n2');
-        const undone = (): Undone => {
+        const undone = (): PendingWork => {
           return { what: 'nothing is done', actors: ['n1'] };
         };
         await cluster.world.quiet({ without: ['n3'], withinMs: 2000, undone });
@@ -118,7 +118,7 @@ describe('a quiet period', () => {
   it('ends without a verdict if it may be interrupted', async () => {
     const script = async (cluster: Cluster): Promise<void> => {
       void cluster.sleep(50).then(() => cluster.heal());
-      const undone = (): Undone => ({ what: 'nothing is done', actors: [] });
+      const undone = (): PendingWork => ({ what: 'nothing is done', actors: [] });
       await cluster.world.quiet({ without: [], withinMs: 1000, isInterruptible: true, undone });
     };
     const { verdict, quietPeriods } = await run(Infinity, script, true);

@@ -8,7 +8,7 @@ import { copyValue, UNHANDLED_GRACE_MS } from '../../src/world/index.ts';
 import { toyImplementation } from '../world/toy.ts';
 
 /** How often the script checks whether a node's action has finished. */
-const LOOK_MS = 0.5;
+const POLL_MS = 0.5;
 
 /** The simulated world as the checks see it. Each step runs as an event on its node. */
 function conformanceWorld(world: ScriptWorld<ActionRunner>): ConformanceWorld {
@@ -20,7 +20,7 @@ function conformanceWorld(world: ScriptWorld<ActionRunner>): ConformanceWorld {
         const outcome = await world.invoke(node, `${action}: ended?`, (runner) => runner.take(ticket));
         if (outcome?.ok === true) return outcome.value as T;
         if (outcome !== undefined) throw new Error(outcome.reason);
-        await world.sleep(LOOK_MS);
+        await world.sleep(POLL_MS);
       }
     },
     async crash(node) {
@@ -28,7 +28,7 @@ function conformanceWorld(world: ScriptWorld<ActionRunner>): ConformanceWorld {
     },
     async restart(node) {
       world.restart(node);
-      while (world.driver(node) === undefined) await world.sleep(LOOK_MS);
+      while (world.driver(node) === undefined) await world.sleep(POLL_MS);
     },
     sleep: (ms) => world.sleep(ms),
   };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { jamsIn } from '../../src/explain/time/lock-chains.ts';
+import { lockChainsIn } from '../../src/explain/time/lock-chains.ts';
 import type { FailedRun } from '../../src/suite/explainer.ts';
 import type { LockHolder, LockWait, NodeLocks } from '../../src/trace/locks.ts';
 import type { Line } from '../../src/trace/record.ts';
@@ -25,7 +25,7 @@ function wait(goroutine: number, atMs: number, ...holders: LockHolder<Line>[]): 
 function jams(waits: NodeLocks['waits'], { isUp = true, kind = 'liveness', node = 'n2' } = {}): string[] {
   const violation = { kind, node, property: 'progress' };
   const run = { violation, endMs: END_MS, facts: [], servers: [], locks: [{ node: 'n1', isUp, waits }] };
-  return jamsIn(run as unknown as FailedRun).map(
+  return lockChainsIn(run as unknown as FailedRun).map(
     (jam) => `${jam.kind} ${jam.links.map((link) => link.wait.goroutine).join(' ')}`,
   );
 }

@@ -5,7 +5,7 @@ import { factsOf, slowRequest } from '../../src/explain/index.ts';
 import { describeFailure } from '../../src/failure/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
 import { asWork, type BootContext, type RunResult, type ScriptWorld } from '../../src/suite/index.ts';
-import { CallStack, type Blocked } from '../../src/trace/index.ts';
+import { CallStack, type BlockedGoroutine } from '../../src/trace/index.ts';
 import { toyImplementation, toyRun, type ToyNode } from '../world/toy.ts';
 
 interface Peer {
@@ -174,7 +174,10 @@ describe('a slow request', () => {
 });
 
 describe('code with its own scheduler', () => {
-  const at = (on: Blocked['on'], line: number): Blocked => ({ on, stack: [{ file: 'a.ts', line }] });
+  const at = (on: BlockedGoroutine['on'], line: number): BlockedGoroutine => ({
+    on,
+    stack: [{ file: 'a.ts', line }],
+  });
 
   it("shows a goroutine's whole sleep, and not the scheduler's timers or whoever that goroutine woke", async () => {
     const [sleep, receive] = [at('sleep', 10), at('receive', 20)];

@@ -11,7 +11,7 @@ import { swallowedErrors } from '../../src/explain/swallowed.ts';
 import { longestWaits } from '../../src/explain/time/open-waits.ts';
 import type { Evidence, FailedRun, Finding } from '../../src/suite/explainer.ts';
 import { lineBeside, LineIndex, type CodeNote } from '../../src/trace/index.ts';
-import type { Fact, Line, Received, Sent, Wait } from '../../src/trace/record.ts';
+import type { Fact, Line, ReceivedFact, SentFact, Wait } from '../../src/trace/record.ts';
 
 const files = [{ path: 'a.ts', text: 'if (isStale) { // old\n' }];
 
@@ -436,8 +436,8 @@ describe('a row that names a request', () => {
     method: 'tell',
     atMs: 1,
     lines: linesOf(7, 20),
-  } as unknown as Sent;
-  const arrival = (atMs: number): Received => ({ kind: 'received', node: 'n1', atMs, event: atMs, call });
+  } as unknown as SentFact;
+  const arrival = (atMs: number): ReceivedFact => ({ kind: 'received', node: 'n1', atMs, event: atMs, call });
   const describeAll = (rows: Evidence[], minor: Evidence[] = []): string[] =>
     describeRows(rows, minor, new LineIndex(undefined)).map(String);
   const rowAt = (atMs: number): Evidence => ({
@@ -474,14 +474,14 @@ test('waits are listed only if the test waited for something', () => {
 
 test("a handler's error keeps its middle", () => {
   const value = 'the handler of raft.appendEntries threw TypeError: Cannot read properties of undefined';
-  expect(String(outcomeOf({ reply: { error: 'remote', value } } as Sent))).toContain(value);
+  expect(String(outcomeOf({ reply: { error: 'remote', value } } as SentFact))).toContain(value);
 });
 
 test("beside a known mistake, a timer isn't listed if its node went on sending", () => {
   const lines = [{ id: 1, name: 'a.ts:1' }];
   const waits: Wait[] = [{ kind: 'timer', node: 'n1', atMs: 0, ms: 700, event: 1, cause: 0, lines }];
   const rowsWith = (atMs: number): unknown =>
-    longestWaits(runOf({ waits, facts: [{ kind: 'sent', node: 'n1', atMs } as Sent] }), [], true)[0]
+    longestWaits(runOf({ waits, facts: [{ kind: 'sent', node: 'n1', atMs } as SentFact] }), [], true)[0]
       ?.evidence;
   expect(rowsWith(0)).toHaveLength(1);
   expect(rowsWith(90)).toEqual([]);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../src/suite/run.ts';
 import { shrink } from '../../src/shrink/index.ts';
-import type { Candidate, Shrunk } from '../../src/shrink/index.ts';
+import type { Candidate, ShrinkResult } from '../../src/shrink/index.ts';
 import { Interrupted } from '../../src/suite/index.ts';
 import type { Judge, Observation, ScriptWorld } from '../../src/suite/index.ts';
 import { runSimulation } from '../../src/node/index.ts';
@@ -81,7 +81,7 @@ function run(
   return runSimulation(toyRun(forgetful, body, { servers: 4, seed, options: given, lab }));
 }
 
-const shrunk = (): Promise<Shrunk | undefined> =>
+const shrunk = (): Promise<ShrinkResult | undefined> =>
   shrink({
     start: { seed: '1', plan: null, overrides: {} },
     violation: { kind: 'safety', property: 'monotony' },

@@ -4,7 +4,7 @@ import { labrpc } from '../../src/faults/index.ts';
 import type { FindFirst } from '../../src/shrink/reduce-list.ts';
 import type { RunResult } from '../../src/suite/run.ts';
 import { shrink } from '../../src/shrink/index.ts';
-import type { ShrinkOptions, Shrunk, ShrunkRun } from '../../src/shrink/index.ts';
+import type { ShrinkOptions, ShrinkResult, ShrunkRun } from '../../src/shrink/index.ts';
 import { reduceList } from '../../src/shrink/reduce-list.ts';
 import { reducePlan } from '../../src/shrink/reduce-plan.ts';
 import { runSimulation } from '../../src/node/index.ts';
@@ -127,7 +127,7 @@ const start: ShrunkRun = {
   overrides: {},
 };
 
-const shrunk = (maxRuns = 1000, more: Partial<ShrinkOptions> = {}): Promise<Shrunk | undefined> =>
+const shrunk = (maxRuns = 1000, more: Partial<ShrinkOptions> = {}): Promise<ShrinkResult | undefined> =>
   shrink({ start, violation: { kind: 'safety', property: 'durability' }, run: runAll, maxRuns, ...more });
 
 describe('shrinking a failure', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { displayWidth, renderTimeline, selectNews, type TraceEvent } from '../../src/trace/index.ts';
+import { displayWidth, renderTimeline, selectKeyEvents, type TraceEvent } from '../../src/trace/index.ts';
 import { representatives } from '../../src/trace/silent-links.ts';
 import { foldRepeats, type Row } from '../../src/trace/timeline-rows.ts';
 import { TraceWriter, twoLeaders } from './sample-trace.ts';
@@ -10,7 +10,7 @@ function lines(events: readonly TraceEvent[], width = 110): string {
 
 describe('the selection of events', () => {
   test('leaves out repeated messages that change nothing', () => {
-    const news = selectNews(twoLeaders().events);
+    const news = selectKeyEvents(twoLeaders().events);
     const heartbeats = news.filter(
       ({ kind, text }) => kind === 'deliver' && text.startsWith('raft.appendEntries {'),
     );
@@ -22,7 +22,7 @@ describe('the selection of events', () => {
     for (let i = 0; i < 5; i++) trace.at(i * 10).message('n1', 'n2', 'hello {}');
     const arrived = trace.at(100).message('n1', 'n2', 'hello {}');
     trace.add('observe', 'n2', 'heard it', arrived);
-    const delivered = selectNews(trace.events).filter(({ kind }) => kind === 'deliver');
+    const delivered = selectKeyEvents(trace.events).filter(({ kind }) => kind === 'deliver');
     expect(delivered.map(({ sequence }) => sequence)).toEqual([2, arrived]);
   });
 
@@ -31,7 +31,7 @@ describe('the selection of events', () => {
     const first = trace.at(1).message('n1', 'n2', 'vote {}');
     for (let i = 0; i < 1000; i++) trace.at(2 + i).add('log', 'n3', `line ${i}`);
     trace.at(2000).add('violation', 'n2', 'safety: broken', first);
-    const news = selectNews(trace.events, 50);
+    const news = selectKeyEvents(trace.events, 50);
     expect(news.length).toBeLessThanOrEqual(50);
     expect(news.slice(0, 2).map(({ kind }) => kind)).toEqual(['send', 'deliver']);
   });
@@ -40,7 +40,7 @@ describe('the selection of events', () => {
     const trace = new TraceWriter();
     trace.at(1).add('crash', 'n1', 'crashed by the test');
     for (let i = 0; i < 500; i++) trace.at(2 + i).add('log', 'n3', `line ${i}`);
-    const news = selectNews(trace.events, 40);
+    const news = selectKeyEvents(trace.events, 40);
     expect(news[0]?.kind).toBe('crash');
     expect(news.filter(({ kind }) => kind === 'log')).toHaveLength(30);
   });
@@ -54,7 +54,7 @@ describe('a call by the test', () => {
     trace.add('observe', 'n2', 'takes "b" for index 1', heard);
     const asked = trace.at(3).add('control', 'n3', 'put("c")');
     trace.message('n3', 'n1', 'put {}', { parent: asked });
-    expect(selectNews(trace.events).map(({ text }) => text)).toEqual([
+    expect(selectKeyEvents(trace.events).map(({ text }) => text)).toEqual([
       'takes "b" for index 1',
       'put("c")',
       'put {} → n1',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { whyPath } from '../../src/explain/index.ts';
 import { upgradeEvent } from '../../src/migrations/event.ts';
-import { Works, type StateChange, type TraceEvent } from '../../src/trace/index.ts';
+import { WorkItems, type StateChange, type TraceEvent } from '../../src/trace/index.ts';
 import { TraceWriter } from './sample-trace.ts';
 
 /** n2 votes for n1, forgets the vote in a crash, and votes for n3. An unrelated timer fires on n4. */
@@ -250,6 +250,6 @@ test("the test's actions have no cause in the run, but a crash in the middle of 
   const boot = trace.at(3).add('boot', 'n2', 'boot 2', crash);
   const timer = trace.at(4).add('timer', 'n2', 'a timer fires', boot);
   trace.add('crash', 'n2', 'crash while handling an event', timer);
-  const works = new Works(trace.events, []);
+  const works = new WorkItems(trace.events, []);
   expect(works.all.map((work) => works.isScripted(work))).toEqual([true, true, true, true, false, false]);
 });

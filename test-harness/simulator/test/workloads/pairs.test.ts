@@ -1,7 +1,7 @@
 import type { KvClerk, KvEntry } from '@lockstep/api';
 import { expect, test } from 'vitest';
 import { runSimulation } from '../../src/node/index.ts';
-import { ClientMachine, meetInPairs, singleOperations } from '../../src/services/index.ts';
+import { ClientMachine, overlapPairs, singleOperations } from '../../src/services/index.ts';
 import { toyRun } from '../world/toy.ts';
 
 /** Runs the pairs on a store whose operations take `ms`. Returns which of them overlapped on a key. */
@@ -40,7 +40,7 @@ async function meet(ms: number, acceptsPutIf = true) {
         sleep: (time: number) => world.sleep(time),
       } as never);
       const contenders = singleOperations(() => 'x');
-      hasMet = await meetInPairs<KvClerk, Machine>({
+      hasMet = await overlapPairs<KvClerk, Machine>({
         contenders,
         keys: () => contenders.map(({ name }) => ({ key: name, other: name })),
         uniform: () => world.draw.uniform(),

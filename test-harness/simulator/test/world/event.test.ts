@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { runSimulation } from '../../src/node/index.ts';
 import type { AwaitedEvent, ScriptWorld } from '../../src/suite/index.ts';
-import { drawStrikes, strikeEvents } from '../../src/services/index.ts';
-import type { Strike } from '../../src/services/index.ts';
+import { drawEventFaults, injectEventFaults } from '../../src/services/index.ts';
+import type { EventFault } from '../../src/services/index.ts';
 import { toyRun } from './toy.ts';
 import type { ToyNode } from './toy.ts';
 
@@ -68,8 +68,8 @@ test('waiting for an event times out if it never happens', async () => {
 });
 
 test('a strike lasts for the given number of later strikes', async () => {
-  const strike: Strike = { kind: REQUEST, count: 1, fault: 'cut', whom: 'receiver', lasts: 0 };
-  const strikes: readonly Strike[] = [
+  const strike: EventFault = { kind: REQUEST, count: 1, fault: 'cut', whom: 'receiver', lasts: 0 };
+  const strikes: readonly EventFault[] = [
     // Lost.
     { ...strike, fault: 'hold' },
     // The link is restored once 4 has arrived.
@@ -77,13 +77,14 @@ test('a strike lasts for the given number of later strikes', async () => {
     strike,
     strike,
   ];
-  const meddle = (world: ScriptWorld<ToyNode>): Promise<void> => strikeEvents(world, world.servers, strikes);
+  const meddle = (world: ScriptWorld<ToyNode>): Promise<void> =>
+    injectEventFaults(world, world.servers, strikes);
   expect(await heard([1, 2, 3, 4, 5], meddle)).toEqual([3, 4, 2, 5]);
 });
 
 test('everything is repaired after any sequence of strikes', async () => {
   const meddle = async (world: ScriptWorld<ToyNode>): Promise<void> => {
-    await strikeEvents(world, world.servers, drawStrikes(world.draw, 20));
+    await injectEventFaults(world, world.servers, drawEventFaults(world.draw, 20));
     for (const node of world.servers) {
       expect(world.isUp(node)).toBe(true);
       expect(world.network.isConnected(node)).toBe(true);

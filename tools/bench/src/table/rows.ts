@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { Trial, type Measured, type Scenario } from './trial.ts';
+import { Trial, type Measurement, type Scenario } from './trial.ts';
 
 /** The large input is this many times the usual one. */
 export const LARGER = 10;
@@ -11,8 +11,8 @@ export interface Row {
   readonly name: string;
   /** The usual input, such as "150 students". It's empty if the input doesn't grow. */
   readonly input: string;
-  readonly usual: Measured;
-  readonly large?: Measured | undefined;
+  readonly usual: Measurement;
+  readonly large?: Measurement | undefined;
 }
 
 /** The options of {@link measureRows}. */

@@ -19,7 +19,7 @@ export interface Scenario {
 }
 
 /** What a feature cost, and what its peer or floor cost on the same input. */
-export interface Measured extends Usage {
+export interface Measurement extends Usage {
   peer?: Usage & { readonly name: string };
 }
 
@@ -47,7 +47,7 @@ const OUTPUT = '.output';
 const COMMANDS = '.commands';
 
 /** A process that takes this long is killed, so that one slow feature can't hold up the table. */
-const MOST_CPU_SECONDS = 120;
+const MAX_CPU_SECONDS = 120;
 
 /** One run of a scenario, with one checkout and one size. */
 export class Trial implements TrialOptions {
@@ -60,7 +60,7 @@ export class Trial implements TrialOptions {
   /** The first seed for simulated runs. */
   readonly firstSeed: string;
   /** The costs so far, by feature. */
-  readonly measured = new Map<string, Measured>();
+  readonly measured = new Map<string, Measurement>();
   readonly commands: string[] = [];
 
   constructor({ root, folder, size, seed, isWarmUp }: TrialOptions) {
@@ -111,7 +111,7 @@ export class Trial implements TrialOptions {
     this.commands.push(line);
     this.write(COMMANDS, `${this.commands.join('\n')}\n`);
     const complain = `{ tail -n 30 ${OUTPUT} >&2; false; }`;
-    const limited = `(ulimit -t ${MOST_CPU_SECONDS}; ${line})`;
+    const limited = `(ulimit -t ${MAX_CPU_SECONDS}; ${line})`;
     return `cd ${quoted(this.folder)} && { ${limited} >${OUTPUT} 2>&1; [ $? = ${status} ] || ${complain}; }`;
   }
 }

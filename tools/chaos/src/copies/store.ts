@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '@lockstep/api';
 import { runCluster, topologyOf, type ClientAddress, type ClusterEvents } from '@lockstep/cluster';
 import { messageOf } from '@lockstep/files';
-import { describeEnding } from '@lockstep/host';
+import { describeProcessExit } from '@lockstep/host';
 import { Redis } from 'ioredis';
 import type { ChaosCluster } from '../staged-cluster.ts';
 
@@ -68,7 +68,7 @@ export class Store implements AsyncDisposable {
     this.#ended = run.then(
       (outcome) => {
         if (outcome.end === 'failed')
-          this.#refusal = `${outcome.id} keeps crashing: ${describeEnding(outcome.ending)}`;
+          this.#refusal = `${outcome.id} keeps crashing: ${describeProcessExit(outcome.ending)}`;
       },
       (error: unknown) => (this.#refusal = messageOf(error)),
     );
@@ -169,7 +169,7 @@ export class Store implements AsyncDisposable {
         this.#up.add(id);
       },
       died: (id, ending) => {
-        if (ending.signal !== 'SIGKILL') note(`${id} stopped: ${describeEnding(ending)}`);
+        if (ending.signal !== 'SIGKILL') note(`${id} stopped: ${describeProcessExit(ending)}`);
         this.#failed.add(id);
         for (const each of [this.#pids, this.#ports, this.#up]) each.delete(id);
       },

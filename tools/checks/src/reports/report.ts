@@ -1,6 +1,6 @@
 import { showFailure } from '@lockstep/cli/failures/failure-view';
 import { processIo } from '@lockstep/cli/terminal/io';
-import { engine, jobBase, recordFailures, type Loaded } from '@lockstep/runs';
+import { engine, jobBase, recordFailures, type LoadedImplementation } from '@lockstep/runs';
 import type { Phrase, Value } from '@lockstep/sentences';
 import { ChildKeeper, type Row } from '@lockstep/test-harness/runner';
 import { describeFailure, type Failure } from '@lockstep/test-harness/trace';
@@ -17,7 +17,7 @@ export interface Report {
   /** The terminal's output, followed by the changed lines and the ids of the verdict's sentences. */
   readonly text: string;
   /** The code and its failing run, if there is one. */
-  readonly failed?: { readonly loaded: Loaded; readonly run: Row };
+  readonly failed?: { readonly loaded: LoadedImplementation; readonly run: Row };
 }
 
 /** A child that records starts with other options, so one keeper would start two children for each row. */
@@ -77,7 +77,7 @@ export async function reportOn(subject: Subject, children: Children, stored?: Ta
 }
 
 async function firstFailure(
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   runs: Subject['runs'],
   { plain, recording }: Children,
 ): Promise<[Failure | undefined, Row] | []> {

@@ -1,6 +1,6 @@
 import { readCatalogue } from '@lockstep/cli/labs/catalogue';
 import { DEFAULT_SEEDS } from '@lockstep/cli/terminal/seed-option';
-import { engine, homeSeed, ReferenceShelf, type Loaded } from '@lockstep/runs';
+import { engine, localSeed, ReferenceCache, type LoadedImplementation } from '@lockstep/runs';
 import type { Files } from '@lockstep/handouts/files';
 import { applyBug, type Bug } from '@lockstep/test-harness/load';
 import { readReference, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
@@ -28,7 +28,7 @@ export interface Subject {
 
 /** The code with a mistake or a bug in it. */
 interface FaultyCode {
-  readonly loaded: Loaded;
+  readonly loaded: LoadedImplementation;
   readonly files: Files;
   /** The lines of `files` that the mistake wrote. */
   readonly changed: readonly Place[];
@@ -37,7 +37,7 @@ interface FaultyCode {
 /** Lists a lab's mistakes in the order of its steps, and then its bugs. Nothing is built until it's loaded. */
 export function subjectsOf(labs: readonly LabInfo[], lab: LabInfo): Subject[] {
   const trials = new Trials(engine, labs, lab);
-  const references = new ReferenceShelf(engine, labs);
+  const references = new ReferenceCache(engine, labs);
   const mistakes = readLessons(lab).lessons.flatMap((lesson) =>
     lesson.mistakes.map((mistake): Subject => ({
       id: `${lesson.id}/${mistake.id}`,
@@ -64,11 +64,11 @@ export function subjectsOf(labs: readonly LabInfo[], lab: LabInfo): Subject[] {
 function runsFor({ caughtBy }: Bug, tests: readonly TestInfo[], seeds: number): Subject['runs'] {
   const catching = tests.filter(({ id }) => id === (caughtBy ?? id));
   return Array.from({ length: seeds }, (_, i) =>
-    catching.map((test) => ({ test, seed: homeSeed(i) })),
+    catching.map((test) => ({ test, seed: localSeed(i) })),
   ).flat();
 }
 
-async function loadBug(references: ReferenceShelf, lab: LabInfo, bug: Bug): Promise<FaultyCode> {
+async function loadBug(references: ReferenceCache, lab: LabInfo, bug: Bug): Promise<FaultyCode> {
   const sources = readReference(references.lab(bug.layer ?? lab.id));
   const files = applyBug(bug, sources.files);
   const built = await sources.bundleWith(`reference + ${bug.id}`, files);

@@ -2,7 +2,7 @@
 import { loadImplementation, type ImplementationOptions } from '@lockstep/cli/code/load';
 import { readSolution, storedSteps } from '@lockstep/cli/labs/stored';
 import { expectedSchema } from '@lockstep/grader';
-import { engine, ReferenceShelf, type Loaded } from '@lockstep/runs';
+import { engine, ReferenceCache, type LoadedImplementation } from '@lockstep/runs';
 import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { parseBug } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -21,7 +21,7 @@ export interface Design {
   /** Starts with the lab and the kind, as in `raft/example/async-loops`. */
   readonly id: string;
   readonly kind: keyof typeof SHARES;
-  readonly load: () => Promise<Loaded>;
+  readonly load: () => Promise<LoadedImplementation>;
   /** The cost bounds that it's known to miss. */
   readonly breaks?: readonly string[];
   /** Selects the tests that it must pass. Default: all. */
@@ -81,9 +81,9 @@ async function timingsOf(labs: readonly LabInfo[], lab: LabInfo): Promise<Design
   const { TIMINGS } = (await import(pathToFileURL(file).href)) as { TIMINGS: readonly SweepPoint[] };
   return TIMINGS.map((point) => {
     const name = `${basename(point.impl ?? 'reference')} with ${point.name}`;
-    const load = async (): Promise<Loaded> => {
+    const load = async (): Promise<LoadedImplementation> => {
       const { implementation, layers } = await buildPoint(labs, lab, point);
-      let loaded = { ...(await new ReferenceShelf(engine, labs).load(lab)), bundle: implementation };
+      let loaded = { ...(await new ReferenceCache(engine, labs).load(lab)), bundle: implementation };
       for (const [id, bundle] of Object.entries(layers)) loaded = withLayer(loaded, id, bundle);
       return loaded;
     };
@@ -112,7 +112,11 @@ function stacksOf(designs: ReadonlyMap<LabInfo, readonly Design[]>, lab: LabInfo
   });
 }
 
-function withLayer(loaded: Loaded, id: string, bundle: Loaded['bundle']): Loaded {
+function withLayer(
+  loaded: LoadedImplementation,
+  id: string,
+  bundle: LoadedImplementation['bundle'],
+): LoadedImplementation {
   const reference = loaded.layers[id]?.bundle ?? bundle;
   return { ...loaded, layers: { ...loaded.layers, [id]: { bundle, reference, path: bundle.name } } };
 }
@@ -121,7 +125,7 @@ function filesIn(folder: string): string[] {
   return (existsSync(folder) ? readdirSync(folder).toSorted() : []).map((name) => join(folder, name));
 }
 
-function once(load: () => Promise<Loaded>): () => Promise<Loaded> {
-  let loading: Promise<Loaded> | undefined;
+function once(load: () => Promise<LoadedImplementation>): () => Promise<LoadedImplementation> {
+  let loading: Promise<LoadedImplementation> | undefined;
   return () => (loading ??= load());
 }

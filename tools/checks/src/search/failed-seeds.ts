@@ -19,7 +19,7 @@ export function readFailedSeeds(file = join(ROOT, FAILED_SEEDS)): DesignRun[] {
 }
 
 /** Adds a run to the list, unless it's there already. */
-export function keepFailedSeed(run: DesignRun, file = join(ROOT, FAILED_SEEDS)): void {
+export function saveFailedSeed(run: DesignRun, file = join(ROOT, FAILED_SEEDS)): void {
   const lines = [...readFailedSeeds(file), run].map(
     ({ design, test, seed }) => `${design}\t${test}\t${seed}\n`,
   );

@@ -17,7 +17,7 @@ import { join } from 'node:path';
 import { ROOT } from '../files.ts';
 import { missingPrograms } from '../programs.ts';
 import { correctDesigns, type Design } from './designs.ts';
-import { FAILED_SEEDS, keepFailedSeed } from './failed-seeds.ts';
+import { FAILED_SEEDS, saveFailedSeed } from './failed-seeds.ts';
 import { describeFinding, headroomTable, report } from './report.ts';
 import { rotate, turnOfWeek } from './rotation.ts';
 import { search } from './search.ts';
@@ -67,7 +67,7 @@ async function searchAndReport(
   if (usable.length < designs.length) io.err("Go isn't installed, so its example doesn't run.");
   io.err(`The seeds start at ${firstSeed}. Ctrl-C ends the search, and prints its report.`);
   const onFinding = (finding: Finding): void => {
-    keepFailedSeed(finding);
+    saveFailedSeed(finding);
     io.err(describeFinding(finding));
   };
   const signal = endingAfter(minutes, interrupt);

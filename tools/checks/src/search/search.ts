@@ -1,4 +1,11 @@
-import { jobBase, nextTurn, SeedTurns, testsOf, type Engine, type Loaded } from '@lockstep/runs';
+import {
+  jobBase,
+  nextTurn,
+  SeedTurns,
+  testsOf,
+  type Engine,
+  type LoadedImplementation,
+} from '@lockstep/runs';
 import { ChildKeeper } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
 import { SHARES, type Design } from './designs.ts';
@@ -81,7 +88,12 @@ class DesignSearch {
   }
 
   /** Runs a test's next seeds, and returns their time in ms. */
-  async #run(loaded: Loaded, tally: Tally, seeds: readonly string[], keeper: ChildKeeper): Promise<number> {
+  async #run(
+    loaded: LoadedImplementation,
+    tally: Tally,
+    seeds: readonly string[],
+    keeper: ChildKeeper,
+  ): Promise<number> {
     const { engine, signal, onFinding } = this.#options;
     const runs = seeds.map((seed) => ({ test: tally.test.id, seed, measuresHeadroom: true }));
     const outcome = await engine.runJob({ ...jobBase(loaded), runs }, () => undefined, { signal, keeper });

@@ -1,11 +1,11 @@
 import { scoreLab } from '@lockstep/grader';
 import {
-  homeSeed,
+  localSeed,
   isVoid,
   jobBase,
-  ReferenceShelf,
+  ReferenceCache,
   type Engine,
-  type Loaded,
+  type LoadedImplementation,
   type TestScore,
 } from '@lockstep/runs';
 import type { Files } from '@lockstep/handouts/files';
@@ -15,7 +15,7 @@ import { ChildKeeper, type LabInfo, type Row, type TestInfo } from '@lockstep/te
 const SPARE_SEEDS = 10;
 
 /** A failed run. */
-export interface Failed {
+export interface FailedRun {
   readonly property: string;
   /** Names the test and the seed, and quotes the violation. */
   readonly text: string;
@@ -26,19 +26,23 @@ export interface Failed {
 export class Trials {
   readonly #engine: Engine;
   readonly #lab: LabInfo;
-  readonly #references: ReferenceShelf;
+  readonly #references: ReferenceCache;
   readonly #keeper = new ChildKeeper();
-  readonly #loaded = new Map<string, Loaded>();
+  readonly #loaded = new Map<string, LoadedImplementation>();
   readonly #rows = new Map<string, Row>();
 
   constructor(engine: Engine, labs: readonly LabInfo[], lab: LabInfo) {
     this.#engine = engine;
     this.#lab = lab;
-    this.#references = new ReferenceShelf(engine, labs);
+    this.#references = new ReferenceCache(engine, labs);
   }
 
   /** Tries each seed on all tests, and stops at the first failure. */
-  async firstFailure(files: Files, tests: readonly TestInfo[], seeds: number): Promise<Failed | undefined> {
+  async firstFailure(
+    files: Files,
+    tests: readonly TestInfo[],
+    seeds: number,
+  ): Promise<FailedRun | undefined> {
     for (let i = 0; i < seeds; i++) {
       for (const test of tests) {
         const row = await this.run(files, test, i);
@@ -62,7 +66,7 @@ export class Trials {
     const { scores, internalError } = await scoreLab(this.#engine, await this.load(files), {
       tests,
       seedsOf: () => seeds,
-      seedAt: (_, index) => homeSeed(index),
+      seedAt: (_, index) => localSeed(index),
       credit: 'all-seeds',
       untilDecided: true,
       references: this.#references,
@@ -85,7 +89,7 @@ export class Trials {
     const key = `${loaded.bundle.hash} ${test.id} ${index}`;
     const known = this.#rows.get(key);
     if (known !== undefined) return known;
-    const job = { ...jobBase(loaded), runs: [{ test: test.id, seed: homeSeed(index) }] };
+    const job = { ...jobBase(loaded), runs: [{ test: test.id, seed: localSeed(index) }] };
     const { rows, internalError } = await this.#engine.runJob(job, () => undefined, { keeper: this.#keeper });
     const [row] = rows;
     if (row === undefined) throw new Error(internalError ?? `${test.id} gave no result`);
@@ -94,7 +98,7 @@ export class Trials {
   }
 
   /** Builds the code, with the references below it. */
-  async load(files: Files): Promise<Loaded> {
+  async load(files: Files): Promise<LoadedImplementation> {
     const key = JSON.stringify(files);
     const known = this.#loaded.get(key);
     if (known !== undefined) return known;
@@ -108,7 +112,7 @@ export class Trials {
     const built = await this.#engine.buildSources(sources, lab);
     if (!built.ok) throw new Error(built.message);
     const layers = await this.#references.layersOf(lab);
-    const loaded: Loaded = {
+    const loaded: LoadedImplementation = {
       lab,
       source: { kind: 'folder', path: lab.folder },
       bundle: built.bundle,

@@ -12,7 +12,7 @@ export interface Literal {
  * The functions and classes that translate a text. If their first argument is a string, that is the text. Otherwise
  * the text is the last argument.
  */
-const TRANSLATORS = /(?:^|\.#?)(?:said|say|UsageError|BrokenWork|BadGrading)$/;
+const TRANSLATORS = /(?:^|\.#?)(?:localize|say|UsageError|BrokenWork|GradingError)$/;
 
 /** Lists the strings of a source file. Strings joined with `+` count as one. */
 export function literalsIn(path: string, source: string): Literal[] {

@@ -14,7 +14,7 @@ import { filesIn, ROOT } from '../files.ts';
 import { canProduce, missingTexts, unusedKeys } from './dictionaries.ts';
 import { literalsIn } from './literals.ts';
 import { checkTranslations, originalOf } from './pages.ts';
-import { checkStops } from './stops.ts';
+import { checkShortCourseComments } from './short-course-comments.ts';
 import { checkTables, englishTables, sentencesOf } from './tables.ts';
 import { englishTexts } from './texts.ts';
 import { accepted, outdated, type Versions } from './versions.ts';
@@ -73,7 +73,7 @@ if (values.accept === true) {
   const problems = [
     ...checkTables(tables, CHINESE.tables),
     ...(await checkDictionaries()),
-    ...checkStops(ROOT),
+    ...checkShortCourseComments(ROOT),
     ...[...pages.flatMap((path) => checkText(ROOT, path)), ...checkTranslations(ROOT, pages)].map(
       (problem) => `outdated   ${problem}`,
     ),

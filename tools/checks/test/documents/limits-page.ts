@@ -8,7 +8,7 @@ import { RUN_FILE_LIMITS } from '../../../../test-harness/simulator/src/failure/
 import { JEPSEN_LIMITS } from '../../../cli/src/histories/jepsen/entries.ts';
 import { MAX_JEPSEN_MB } from '../../../cli/src/histories/read-history.ts';
 import { TEACHERS_FILE_LIMIT } from '../../../grader/src/formats/tables.ts';
-import { MAX_DATE_CHARACTERS } from '../../../grader/src/time/moments.ts';
+import { MAX_DATE_CHARACTERS } from '../../../grader/src/time/date-times.ts';
 import { MARKDOWN_LIMITS } from '../../../handouts/src/markdown.ts';
 import { HANDOUT_LIMIT } from '../../../handouts/src/steps.ts';
 import { LINK_LIMITS } from '../../../site/src/shared-run.ts';
@@ -29,7 +29,7 @@ import { IMAGE_LIMIT } from '../../../cli/src/commands/guest/guest.ts';
 import { EXPLAINED_LIMIT } from '../../../cli/src/commands/mutants/mutants.ts';
 import { LOCK_LIMIT } from '../../../cli/src/grading/lock-file.ts';
 import { CLASS_ZIP_LIMITS } from '../../../grader/src/read/download/class-archive.ts';
-import { MOST_ROWS } from '../../../grader/src/grade/grade-folder.ts';
+import { MAX_TEST_RESULTS } from '../../../grader/src/grade/grade-folder.ts';
 import { MAX_YAML_DEPTH } from '../../../grader/src/formats/yaml-depth.ts';
 import { MAX_JSON_DEPTH, RESULTS_LIMIT } from '../../../runs/src/read-json.ts';
 
@@ -72,7 +72,7 @@ const INPUTS: Readonly<Record<string, readonly Row[]>> = {
     ["files and folders in a class's zip (the same)", count(CLASS_ZIP_LIMITS.entries)],
     ["a class's zip, unpacked", count(CLASS_ZIP_LIMITS.size.mib, 'MiB')],
     ['`results.json`, expected scores, or the results of `mutants`', count(RESULTS_LIMIT.mib, 'MiB')],
-    ['results in one output folder: one for each submission and test', count(MOST_ROWS)],
+    ['results in one output folder: one for each submission and test', count(MAX_TEST_RESULTS)],
     ['a lock file', count(LOCK_LIMIT.mib, 'MiB')],
     ['nested arrays and objects in results or a lock file', count(MAX_JSON_DEPTH, 'levels')],
     ['a bug file', count(BUG_FILE_LIMIT.mib, 'MiB')],

@@ -1,5 +1,5 @@
 /* Decides which labs and whose code a command means. Each command asks once, and then loads what it got. */
-import { holdsGo } from '@lockstep/runs';
+import { isGoWorkFolder } from '@lockstep/runs';
 import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import { hasReference, PACKAGE_LABS, type CoursePackage, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
@@ -7,14 +7,14 @@ import { join } from 'node:path';
 import { commandName, labOfAssignment } from '../labs/assignments.ts';
 import { findLabOrAssignment, type TestChoice } from '../labs/choose.ts';
 import { UsageError } from '../terminal/exit.ts';
-import { findBegun, labWithPart } from './begun.ts';
+import { findStartedLabs, labWithPart } from './started-labs.ts';
 import type { ImplementationOptions } from './load.ts';
-import { findOwnWork, ownWork, placeAmong, withModule, workAround } from './own-work.ts';
+import { findOwnWork, ownWork, placeAmong, withModule, enclosingSolution } from './own-work.ts';
 
 type Named = Pick<ImplementationOptions, 'impl' | 'patch' | 'reference'>;
 
 /** A lab, and the command's options for it. They have `impl`, unless the code is ours. */
-export interface Chosen<Options> {
+export interface ChosenCode<Options> {
   readonly lab: LabInfo;
   readonly options: Options & Named & { readonly within?: CoursePackage; readonly part?: string };
   /** Set if the lab was found by looking for work that has been begun. */
@@ -45,8 +45,8 @@ export async function chooseCode<Options extends object>(
   names: readonly string[] | string | undefined,
   options: Options & Named,
   { code = 'around', tests = {} }: Defaults = {},
-): Promise<[Chosen<Options>, ...Chosen<Options>[]]> {
-  const choose = (name: string, more: Chosen<object>['options'] = {}): Chosen<Options> => {
+): Promise<[ChosenCode<Options>, ...ChosenCode<Options>[]]> {
+  const choose = (name: string, more: ChosenCode<object>['options'] = {}): ChosenCode<Options> => {
     const [lab, given] = [findLabOrAssignment(labs, name), { ...options, ...more }];
     const impl = (given.impl ?? given.patch ?? given.reference) === undefined && defaultFor(lab, code);
     return { lab, options: { ...given, ...(impl && { impl }) } };
@@ -73,7 +73,7 @@ export async function chooseCode<Options extends object>(
   const place = impl === undefined ? placeAmong(labs) : { impl };
   if (place?.lab !== undefined) return [choose(place.lab, place.within && { within: place.within })];
   const isOurs = (options.reference ?? options.patch) !== undefined;
-  const begun = place === undefined || isOurs ? [] : [...(await findBegun(labs, place.impl, tests))];
+  const begun = place === undefined || isOurs ? [] : [...(await findStartedLabs(labs, place.impl, tests))];
   return atLeastOne(begun.map(([id, folder]) => ({ ...choose(id, { impl: folder }), isFound: true })));
 }
 
@@ -89,7 +89,7 @@ async function labOfTarget(
 ): Promise<string> {
   const part = partOfTarget(name);
   if (part === undefined || labs.some(({ id }) => id === name) || labOfAssignment(labs, name)) return name;
-  if (labs.some(({ course }) => course?.assignments) && !holdsGo(withModule(impl ?? '.'))) return name;
+  if (labs.some(({ course }) => course?.assignments) && !isGoWorkFolder(withModule(impl ?? '.'))) return name;
   const folder = impl ?? placeAmong(labs)?.impl;
   const id = folder === undefined ? undefined : await labWithPart(labs, folder, part);
   if (id !== undefined) return id;
@@ -106,21 +106,22 @@ function atLeastOne<T>([first, ...others]: readonly T[]): [T, ...T[]] {
 function defaultFor(lab: LabInfo, code: Defaults['code']): string | undefined {
   if (code === 'own') return ownWork(lab);
   if (!existsSync(lab.reference)) return hasReference(lab) ? findOwnWork(lab) : ownWork(lab);
-  return code === 'around' ? workAround(lab) : undefined;
+  return code === 'around' ? enclosingSolution(lab) : undefined;
 }
 
 /** Returns the id of the only lab in `impl`, or around the current folder. */
 export async function onlyLab(labs: readonly LabInfo[], impl?: string): Promise<string> {
   const place = impl === undefined ? placeAmong(labs) : { impl };
   if (place === undefined) throw new UsageError("Name a lab, such as raft, or go to your solution's folder.");
-  const begun = place.lab === undefined ? [...(await findBegun(labs, place.impl, {})).keys()] : [place.lab];
+  const begun =
+    place.lab === undefined ? [...(await findStartedLabs(labs, place.impl, {})).keys()] : [place.lab];
   if (begun.length > 1) throw new UsageError(`Name one of these labs: ${begun.join(', ')}.`);
   return begun[0] ?? '';
 }
 
 /** True if the lab's code seems to be in Go. */
 export function isInGo(lab: LabInfo, impl: string): boolean {
-  return !existsSync(join(impl, lab.entry)) && (ARCHIVE_NAME.test(impl) || holdsGo(withModule(impl)));
+  return !existsSync(join(impl, lab.entry)) && (ARCHIVE_NAME.test(impl) || isGoWorkFolder(withModule(impl)));
 }
 
 /** Finds one of several labs in a folder. A repository in Go has all labs in one module. */

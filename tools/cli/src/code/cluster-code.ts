@@ -1,7 +1,7 @@
 import type { Code, RunClusterOptions } from '@lockstep/cluster';
-import type { Loaded } from '@lockstep/runs';
+import type { LoadedImplementation } from '@lockstep/runs';
 import { visibleText } from '@lockstep/test-harness/text';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 
 /** The system for each lab. All replicated logs run as `raft`. */
 export const SYSTEMS: Readonly<Record<string, RunClusterOptions['system']>> = {
@@ -19,11 +19,11 @@ export function describeCode(io: Io, code: Readonly<Record<string, Code>>): stri
     ([id, { bundle, source }]) =>
       `${id} = ${visibleText(source.startsWith('reference of ') ? source : bundle.name)}`,
   );
-  return said(io, `code: ${layers.join(', ')}`);
+  return localize(io, `code: ${layers.join(', ')}`);
 }
 
 /** Converts an implementation and its lower layers to the format that `runCluster` expects. */
-export function codeOf(id: string, { bundle, source, layers }: Loaded): Record<string, Code> {
+export function codeOf(id: string, { bundle, source, layers }: LoadedImplementation): Record<string, Code> {
   const own = source.kind === 'folder' ? source.path : undefined;
   // Any replicated log can serve as the `raft` layer, including Paxos and Zab.
   const code: Record<string, Code> =

@@ -1,4 +1,4 @@
-import { messageOf, PastLimit, readLimited } from '@lockstep/files';
+import { messageOf, SizeLimitError, readLimited } from '@lockstep/files';
 import type { Bundle } from '@lockstep/test-harness/runner';
 import {
   NotAFailureFile,
@@ -19,7 +19,7 @@ export function readFailure(file: string): Failure {
   try {
     text = readLimited(resolve(file), RUN_FILE_LIMITS.size).toString();
   } catch (error) {
-    if (error instanceof PastLimit) throw new UsageError(error.message);
+    if (error instanceof SizeLimitError) throw new UsageError(error.message);
     throw new UsageError(`Can't read ${file}. Check that the file exists.`);
   }
   try {
@@ -58,7 +58,7 @@ export function whatToLoad(
   const own = impl ?? (source.kind === 'folder' ? findPath(source.path ?? '.', file) : undefined);
   const below = Object.entries(layers).flatMap(([id, { path, lab }]) => {
     if (given.some((choice) => choice.startsWith(`${id}=`))) return [];
-    const choice = path === undefined ? lab : lookFor(path, file);
+    const choice = path === undefined ? lab : resolveRecordedPath(path, file);
     if (path !== undefined && choice === undefined)
       throw new UsageError(
         `The failure ran on the layer in ${path}, which wasn't found. Use --with ${id}=FOLDER to say where it is.`,
@@ -91,7 +91,7 @@ export function findSuites(
   if (tests.includes(test.id)) return [];
   return suites.map((path) => {
     // A replay in another folder writes a new file, but keeps the paths of the suites.
-    const found = lookFor(path, file) ?? lookAbove(path, file);
+    const found = resolveRecordedPath(path, file) ?? lookAbove(path, file);
     if (found !== undefined) return found;
     throw new UsageError(`The test ${test.id} belongs to the suite ${path}, which wasn't found.`);
   });
@@ -105,7 +105,7 @@ const FROM_TEST = /[\\/]\.lockstep[\\/]failures[\\/][^\\/]+(?<!\.shrunk|\.what-i
 
 /** Finds the code that a failure file refers to. */
 function findPath(path: string, file: string): string {
-  const found = lookFor(path, file);
+  const found = resolveRecordedPath(path, file);
   if (found !== undefined) return found;
   throw new UsageError(
     `The failure came from ${path}, which wasn't found. Use --impl FOLDER to say where the code is.`,
@@ -113,7 +113,7 @@ function findPath(path: string, file: string): string {
 }
 
 /** Resolves a path against the folder where the test ran, then the current folder, then the file's ancestors. */
-export function lookFor(path: string, file: string): string | undefined {
+export function resolveRecordedPath(path: string, file: string): string | undefined {
   const home = OWN_FOLDER.exec(resolve(file))?.[1];
   const written = home === undefined ? undefined : resolve(home, path);
   if (written !== undefined && written !== resolve(path) && existsSync(written)) return written;

@@ -1,11 +1,14 @@
-import { engine, jobBase, runMany, type Loaded } from '@lockstep/runs';
+import { engine, jobBase, runMany, type LoadedImplementation } from '@lockstep/runs';
 import { STRICT_CHECKS } from '../../../../test-harness/simulator/src/suite/check-log.ts';
 
 /**
  * Warns about tests that pass, but would fail as a student's own, for example with an `expect` that has no matcher.
  * Their verdicts stay, because classes have been graded with them.
  */
-export async function notesOnChecks(reference: Loaded, tests: readonly string[]): Promise<string[]> {
+export async function notesOnChecks(
+  reference: LoadedImplementation,
+  tests: readonly string[],
+): Promise<string[]> {
   if (tests.length === 0) return [];
   const base = jobBase(reference);
   const strict = await runMany(

@@ -1,7 +1,7 @@
 /* The failures that a solution has had. Each has its own small file, so commands that run at once lose none. */
 import { writeWhole } from '@lockstep/files';
-import { DATA_RACE, toJson, type Loaded, type LoadedLayer } from '@lockstep/runs';
-import { RACE_VARIABLE, type AskedRun } from '@lockstep/test-harness/runner';
+import { DATA_RACE, toJson, type LoadedImplementation, type LoadedLayer } from '@lockstep/runs';
+import { RACE_VARIABLE, type RequestedRun } from '@lockstep/test-harness/runner';
 import { failureFileName, failureSchema, parseFailure, type Failure } from '@lockstep/test-harness/trace';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
@@ -14,7 +14,7 @@ import { outputFolder, outputFoldersOf, pathsIn } from './output-folder.ts';
 import { rootOf } from './own-work.ts';
 
 /** Each costs a run in every `lockstep test`. */
-const MOST_PER_TEST = 3;
+const MAX_PER_TEST = 3;
 
 const code = z.object({ hash: z.string().regex(/^\w+$/) });
 
@@ -52,7 +52,7 @@ export interface KnownFailure extends z.infer<typeof noteSchema> {
   readonly path?: string;
 }
 
-type Solution = Pick<Loaded, 'lab' | 'source' | 'bundle' | 'layers'>;
+type Solution = Pick<LoadedImplementation, 'lab' | 'source' | 'bundle' | 'layers'>;
 
 /** Describes a failure's file in the same way as a stored note. */
 export function asKnown(failure: Failure, file: string): KnownFailure {
@@ -62,8 +62,8 @@ export function asKnown(failure: Failure, file: string): KnownFailure {
 }
 
 /** True if two runs make the same choices. A test and a seed aren't enough, because a search changes the rest. */
-export function hasSameChoices(one: AskedRun, other: AskedRun): boolean {
-  const choicesOf = ({ test, seed, overrides = {}, plan = null }: AskedRun): unknown =>
+export function hasSameChoices(one: RequestedRun, other: RequestedRun): boolean {
+  const choicesOf = ({ test, seed, overrides = {}, plan = null }: RequestedRun): unknown =>
     JSON.parse(JSON.stringify([test, seed, overrides, plan]));
   return isDeepStrictEqual(choicesOf(one), choicesOf(other));
 }
@@ -97,13 +97,13 @@ export function failuresOfCode(loaded: Solution): KnownFailure[] {
 }
 
 /** Remembers a failure whose file is in the {@link outputFolder}. */
-export function remember(loaded: Loaded, failure: Failure): void {
+export function remember(loaded: LoadedImplementation, failure: Failure): void {
   if (loaded.source.kind !== 'folder' || failure.verdict.notImplemented === true) return;
   const earlier = knownFailures(loaded).filter(({ test }) => test === failure.test.id);
   const open = earlier.filter(({ isSettled }) => !isSettled);
   // Older notes stay. Otherwise a half-finished edit, which fails every seed, would stand in for a rare bug.
   if (open.some((one) => hasSameChoices(one, { ...failure, test: failure.test.id }))) return;
-  const kept = [...new Set([...open, ...earlier])].slice(0, MOST_PER_TEST - 1);
+  const kept = [...new Set([...open, ...earlier])].slice(0, MAX_PER_TEST - 1);
   for (const one of earlier)
     if (!kept.includes(one) || one.seed === failure.seed) rmSync(one.path ?? '', { force: true });
   const name = failureFileName(failure.test.id, failure.seed);
@@ -187,7 +187,7 @@ function notesIn(folder: string): KnownFailure[] {
   return pathsIn(folder).flatMap((path) => {
     const file = join(folder, '../../failures', basename(path));
     try {
-      if (existsSync(file)) return { ...readNote(path, file), file, path };
+      if (existsSync(file)) return { ...readCachedJson(path, file), file, path };
       if (path.endsWith('.json')) rmSync(path);
     } catch {
       // A damaged note must not keep the tests from running.
@@ -196,7 +196,7 @@ function notesIn(folder: string): KnownFailure[] {
   });
 }
 
-function readNote(path: string, file: string): z.infer<typeof noteSchema> {
+function readCachedJson(path: string, file: string): z.infer<typeof noteSchema> {
   const note = JSON.parse(readFileSync(path, 'utf8')) as object;
   return noteSchema.parse(upgradeNote(note, file));
 }

@@ -1,4 +1,11 @@
-import { engine, findLayer, holdsGo, ReferenceShelf, workFolder, type LoadedLayer } from '@lockstep/runs';
+import {
+  engine,
+  findLayer,
+  isGoWorkFolder,
+  ReferenceCache,
+  workFolder,
+  type LoadedLayer,
+} from '@lockstep/runs';
 import { readWorkSettings } from '@lockstep/runs/work-settings';
 import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import { hasReference, type LabInfo } from '@lockstep/test-harness/runner';
@@ -28,7 +35,7 @@ export async function loadLayers(
   options: LayerOptions,
 ): Promise<Record<string, LoadedLayer>> {
   for (const choice of options.with ?? []) readChoice(lab, choice);
-  const shelf = new ReferenceShelf(engine, labs);
+  const shelf = new ReferenceCache(engine, labs);
   const layers: Record<string, LoadedLayer> = {};
   for (const id of lab.layers) {
     const layer = await loadLayer(shelf, labs, lab, id, options);
@@ -41,7 +48,7 @@ export async function loadLayers(
 
 /** Lists the user's folders that {@link loadLayers} reads, for `--watch`. */
 export function layerFolders(labs: readonly LabInfo[], lab: LabInfo, options: LayerOptions): string[] {
-  if (options.impl !== undefined && holdsGo(withModule(options.impl))) return [];
+  if (options.impl !== undefined && isGoWorkFolder(withModule(options.impl))) return [];
   return lab.layers.map((id) => choiceFor(labs, lab, id, options)).filter((path) => existsSync(path));
 }
 
@@ -121,7 +128,7 @@ export function labOfLayer(labs: readonly LabInfo[], below: LabInfo, path: strin
 }
 
 async function loadLayer(
-  shelf: ReferenceShelf,
+  shelf: ReferenceCache,
   labs: readonly LabInfo[],
   lab: LabInfo,
   id: string,
@@ -143,7 +150,7 @@ async function loadFolder(
   path: string,
   { debug = false }: LayerOptions,
 ): Promise<LoadedLayer> {
-  if (holdsGo(path) && !existsSync(join(path, written.entry))) throw mixedLayers();
+  if (isGoWorkFolder(path) && !existsSync(join(path, written.entry))) throw mixedLayers();
   const built = await buildWork(resolve(path), written, { debug });
   if (!built.ok) throw new BrokenWork(built.message);
   return { bundle: built.bundle, path: shortPath(resolve(path)) };

@@ -1,4 +1,4 @@
-import { listSuites, type Loaded, type Source } from '@lockstep/runs';
+import { listSuites, type LoadedImplementation, type Source } from '@lockstep/runs';
 import { readBug } from '@lockstep/test-harness/load';
 import {
   buildReference,
@@ -41,7 +41,7 @@ export async function loadImplementation(
   labs: readonly LabInfo[],
   lab: LabInfo,
   options: ImplementationOptions,
-): Promise<Loaded & { readonly found?: readonly string[] }> {
+): Promise<LoadedImplementation & { readonly found?: readonly string[] }> {
   if (options.impl !== undefined && options.patch !== undefined) {
     throw new UsageError("--patch changes the reference, so you can't combine it with --impl.");
   }
@@ -92,9 +92,9 @@ export async function buildWithBug(
   labs: readonly LabInfo[],
   lab: LabInfo,
   file: string,
-  layers: Loaded['layers'],
+  layers: LoadedImplementation['layers'],
   { debug = false }: Pick<ImplementationOptions, 'debug'> = {},
-): Promise<Pick<Loaded, 'bundle' | 'layers'>> {
+): Promise<Pick<LoadedImplementation, 'bundle' | 'layers'>> {
   const layer = layerOf(file) ?? catalogueOf(file, lab);
   if (layer === undefined) return { bundle: readyOf(await buildReference(lab, file, { debug })), layers };
   if (!lab.layers.includes(layer))
@@ -104,7 +104,7 @@ export async function buildWithBug(
   return { bundle: { ...own, name: below.name }, layers: { ...layers, [layer]: { bundle: below } } };
 }
 
-function readyOf(outcome: BuildOutcome): Loaded['bundle'] {
+function readyOf(outcome: BuildOutcome): LoadedImplementation['bundle'] {
   if (!outcome.ok) throw new UsageError(outcome.message);
   return outcome.bundle;
 }

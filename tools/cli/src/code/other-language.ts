@@ -1,4 +1,4 @@
-import { holdsGo, inDialect, languageOf, type Loaded } from '@lockstep/runs';
+import { isGoWorkFolder, adaptLabToDialect, languageOf, type LoadedImplementation } from '@lockstep/runs';
 import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
 import {
   MissingCompiler,
@@ -17,12 +17,12 @@ import { testIds } from '../labs/choose.ts';
 import { scoringOf, withHidden, withoutHidden } from '../labs/course-scoring.ts';
 import { BrokenWork, UsageError } from '../terminal/exit.ts';
 import type { Io } from '../terminal/io.ts';
-import { whileSaying } from '../terminal/progress.ts';
+import { withStatusMessage } from '../terminal/progress.ts';
 import { withPaths } from './cited-files.ts';
 import { withModule } from './own-work.ts';
 
 /** A submission in another language, ready to run. */
-export interface OtherLanguage extends Pick<Loaded, 'lab' | 'bundle'> {
+export interface OtherLanguage extends Pick<LoadedImplementation, 'lab' | 'bundle'> {
   readonly sources: Sources;
   /** Sentences about what was recognized, unless they were announced. */
   readonly found: readonly string[];
@@ -78,10 +78,10 @@ export async function loadOtherLanguage(
     env = [],
   }: LanguageOptions = {},
 ): Promise<OtherLanguage | undefined> {
-  if (existsSync(join(impl, lab.entry)) && !holdsGo(impl)) return undefined;
+  if (existsSync(join(impl, lab.entry)) && !isGoWorkFolder(impl)) return undefined;
   const path = withModule(impl);
   const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
-  if (!read.ok && (holdsGo(path) || (read.code === 'refused-file' && ARCHIVE_NAME.test(path))))
+  if (!read.ok && (isGoWorkFolder(path) || (read.code === 'refused-file' && ARCHIVE_NAME.test(path))))
     throw new BrokenWork(read.message);
   const language = read.ok ? await languageOf(read.sources) : undefined;
   if (!read.ok || language === undefined) return undefined;
@@ -103,7 +103,7 @@ export async function loadOtherLanguage(
     const own = new Set(testIds(lab));
     const courseTests = language.courseTests?.(lab, dialect, read.sources);
     const adapted = withoutHidden(
-      inDialect(
+      adaptLabToDialect(
         withHidden({ ...whole, courseTests }, hiddenByPart),
         language,
         dialect,
@@ -114,7 +114,7 @@ export async function loadOtherLanguage(
     const options = { isOwn: !isForGrader, env, announce: announceBuild, tests: testsIn?.(adapted) };
     const sources = (isForGrader && language.vendored?.(read.sources)) || read.sources;
     const building = language.build(sources, { ...lab, dialect }, options);
-    const built = await (io === undefined ? building : whileSaying(io, 'compiling', building));
+    const built = await (io === undefined ? building : withStatusMessage(io, 'compiling', building));
     if (!built.ok)
       throw Object.assign(new BrokenWork(''), { message: visibleLines(withPaths(built.message, [path])) });
     return {

@@ -1,5 +1,5 @@
 /* A repository in Go keeps its failures in the cache. Inside it, a file's name stands for that long path. */
-import type { Loaded } from '@lockstep/runs';
+import type { LoadedImplementation } from '@lockstep/runs';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
@@ -9,13 +9,16 @@ import { isInside } from '../terminal/shell.ts';
 import { placeAmong, rootOf, withModule } from './own-work.ts';
 
 /** Returns the folder for a command's own files. That is never inside a submission in another language. */
-export function outputFolder({ lab, source }: Pick<Loaded, 'lab' | 'source'>): string {
+export function outputFolder({ lab, source }: Pick<LoadedImplementation, 'lab' | 'source'>): string {
   const own = lab.dialect === undefined ? undefined : withModule(source.path ?? '.');
   return own === undefined || !isInside(own, process.cwd()) ? '.lockstep' : cacheFolderOf(own);
 }
 
 /** Lists the output folders that earlier commands may have used for a solution, from here or from around it. */
-export function outputFoldersOf({ lab, source: { path = '.' } }: Pick<Loaded, 'lab' | 'source'>): string[] {
+export function outputFoldersOf({
+  lab,
+  source: { path = '.' },
+}: Pick<LoadedImplementation, 'lab' | 'source'>): string[] {
   // A repository that has been renamed had another folder in the cache.
   const folders = [
     resolve('.lockstep'),

@@ -1,4 +1,4 @@
-import { holdsGo, workFolder } from '@lockstep/runs';
+import { isGoWorkFolder, workFolder } from '@lockstep/runs';
 import {
   isStarterFile,
   LANGUAGE_FILES,
@@ -22,7 +22,7 @@ type LabNames = Pick<LabInfo, 'id' | 'entry' | 'folder'>;
 const OURS = /^(?:libs|labs|test-harness|tools(?!\/go\/example))(?:\/|$)/;
 
 /** Returns the folder of the solution that the current folder is part of, if there is one for this lab. */
-export function workAround(lab: LabNames): string | undefined {
+export function enclosingSolution(lab: LabNames): string | undefined {
   const isInGo = PACKAGE_LABS.values().some(({ id }) => id === lab.id);
   for (const folder of foldersAround()) {
     // In work/raft, the store is in work/kv.
@@ -31,8 +31,10 @@ export function workAround(lab: LabNames): string | undefined {
     if (found !== undefined) return found;
     if (!isInGo || !isGoRoot(folder)) continue;
     // A course has a starter in TypeScript for each lab, whichever language the student uses.
-    if (isBegun(lab, join(folder, workFolder(lab)))) return join(folder, workFolder(lab));
-    return existsSync(join(folder, 'work')) && holdsGo(join(folder, 'src')) ? join(folder, 'src') : folder;
+    if (isStarted(lab, join(folder, workFolder(lab)))) return join(folder, workFolder(lab));
+    return existsSync(join(folder, 'work')) && isGoWorkFolder(join(folder, 'src'))
+      ? join(folder, 'src')
+      : folder;
   }
   return undefined;
 }
@@ -47,15 +49,15 @@ export function isStarter({ folder }: LabNames, textOf: (path: string) => string
 }
 
 /** True if a folder has the lab's entry, and more than its starter. */
-export function isBegun(lab: LabNames, folder: string): boolean {
+export function isStarted(lab: LabNames, folder: string): boolean {
   const textOf = (path: string): string | undefined =>
     existsSync(join(folder, path)) ? readText(join(folder, path)) : undefined;
   return existsSync(join(folder, lab.entry)) && !isStarter(lab, textOf);
 }
 
 /** Returns the folder for a command's `--impl`, unless that is the default here. */
-export function unlessAround(lab: LabNames, impl: string | undefined): string | undefined {
-  const around = workAround(lab);
+export function implUnlessDefault(lab: LabNames, impl: string | undefined): string | undefined {
+  const around = enclosingSolution(lab);
   return impl !== undefined && around !== undefined && resolve(impl) === resolve(around) ? undefined : impl;
 }
 
@@ -110,12 +112,12 @@ function isGoRoot(folder: string): boolean {
   const { siblings, packages } = LANGUAGE_FILES;
   const has = (place: string, names: readonly string[]): boolean =>
     names.some((name) => existsSync(join(folder, place, name)));
-  if (!holdsGo(folder)) return false;
+  if (!isGoWorkFolder(folder)) return false;
   if (has('.', siblings) || has('src', siblings)) return true;
   // A package belongs to the folder above. A `work` folder may have solutions in both languages.
   const isPackage = has('..', siblings) || packages.includes(basename(resolve(folder)));
   const above = join(folder, '..');
-  return !(isPackage && foldersAround().includes(above) && holdsGo(above)) && !has('.', ['work']);
+  return !(isPackage && foldersAround().includes(above) && isGoWorkFolder(above)) && !has('.', ['work']);
 }
 
 /** Looks for the student's work around the current folder, and then in the same folders as the grader. */
@@ -127,10 +129,11 @@ export function findOwnWork(lab: LabInfo): string | undefined {
     // Anywhere in a checkout, `new` creates the work at its top.
     ...(projectFolders('.').includes(REPO_ROOT) ? [relative('.', join(REPO_ROOT, workFolder(lab)))] : []),
   ].find((folder) => hasEntry(folder, lab.entry));
-  const around = workAround(lab);
+  const around = enclosingSolution(lab);
   // The grader prefers work/raft to src.
-  if (around !== undefined && (around !== 'src' || own === undefined || holdsGo(around))) return around;
-  return own ?? [workFolder(lab), '.'].find((folder) => holdsGo(folder));
+  if (around !== undefined && (around !== 'src' || own === undefined || isGoWorkFolder(around)))
+    return around;
+  return own ?? [workFolder(lab), '.'].find((folder) => isGoWorkFolder(folder));
 }
 
 /**
@@ -172,7 +175,7 @@ export function withModule(impl: string): string {
   const [path, above] = [resolve(impl), dirname(resolve(impl))];
   const { packages, entries, manifest, siblings } = LANGUAGE_FILES;
   const has = (name: string): boolean => existsSync(join(path, name));
-  const hasUsualName = packages.includes(basename(path)) && holdsGo(above);
+  const hasUsualName = packages.includes(basename(path)) && isGoWorkFolder(above);
   const isPackage = (hasUsualName || entries.some(has)) && !has(manifest);
   return isPackage && siblings.some((name) => existsSync(join(above, name))) ? above : path;
 }
@@ -180,5 +183,5 @@ export function withModule(impl: string): string {
 /** Returns the same absolute path for every way to name a solution, such as a Go repository and its packages. */
 export function rootOf(impl: string): string {
   const own = withModule(impl);
-  return holdsGo(join(own, 'src')) ? join(own, 'src') : own;
+  return isGoWorkFolder(join(own, 'src')) ? join(own, 'src') : own;
 }

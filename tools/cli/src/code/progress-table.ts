@@ -5,7 +5,7 @@ import { sum } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/text';
 import { allTests } from '../labs/choose.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { formatPoints, outOf, renderTable } from '../terminal/table.ts';
 import { plannedSteps } from './progress.ts';
 
@@ -23,19 +23,19 @@ export function showStepTable(io: Io, lab: LabInfo, progress: Progress | undefin
   });
   const columns = [
     { title: '' },
-    { title: said(io, 'step') },
-    { title: said(io, 'points'), align: 'right' as const },
-    { title: said(io, 'what') },
+    { title: localize(io, 'step') },
+    { title: localize(io, 'points'), align: 'right' as const },
+    { title: localize(io, 'what') },
   ];
-  io.out(`${io.colors.bold(lab.id)}  ${said(io, lab.title)}`);
-  for (const sentence of lab.course?.summary ?? []) io.out(said(io, sentence));
+  io.out(`${io.colors.bold(lab.id)}  ${localize(io, lab.title)}`);
+  for (const sentence of lab.course?.summary ?? []) io.out(localize(io, sentence));
   io.out(`${renderTable(io, columns, rows)}\n`);
 }
 
 function partRow(io: Io, lab: LabInfo, id: string): string[] | undefined {
   const part = [lab.firstSteps, ...lab.parts].find((one) => one?.id === id);
   if (part === undefined) return undefined;
-  const title = titleOf(io, said(io, `Part ${id}: ${part.title}`), BESIDE_TITLE);
+  const title = titleOf(io, localize(io, `Part ${id}: ${part.title}`), BESIDE_TITLE);
   return ['', '', '', title.split('\n').map(io.colors.bold).join('\n')];
 }
 
@@ -45,7 +45,7 @@ function stepRow(io: Io, lab: LabInfo, step: Step, progress: Progress | undefine
   const score = progress && { points: sum(earned.map(({ points }) => points)) };
   const state = progress?.steps.get(step.id)?.state;
   const mark = step.id === progress?.next ? marksOf(io).next : markOf(io, state);
-  const title = isOptional(step) ? said(io, `${step.title} (optional)`) : step.title;
+  const title = isOptional(step) ? localize(io, `${step.title} (optional)`) : step.title;
   const possible = sum(tests.map(({ points }) => points));
   return [mark, step.id, pointsOf(io, score, possible), titleOf(io, title, BESIDE_TITLE)];
 }

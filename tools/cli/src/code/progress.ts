@@ -11,10 +11,10 @@ import {
   type Plan,
   type Progress,
   type StoredRun,
-  type Tested,
+  type CodeVersion,
 } from '@lockstep/handouts/progress';
 import { isOptional, isRechecked, type Step } from '@lockstep/handouts/steps';
-import type { Loaded } from '@lockstep/runs';
+import type { LoadedImplementation } from '@lockstep/runs';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
@@ -44,13 +44,13 @@ const runsSchema = z.array(
 );
 
 /** A test's result, before it's tied to a version of the code. */
-export type Result = Omit<StoredRun, keyof Tested | 'at'>;
+export type Result = Omit<StoredRun, keyof CodeVersion | 'at'>;
 
 /** A lab, and the built code of a solution. */
-export interface Built {
+export interface BuiltSolution {
   /** The lab as the user has named it, with all its parts. */
   readonly lab: LabInfo;
-  readonly loaded: Loaded;
+  readonly loaded: LoadedImplementation;
 }
 
 /** Lists the steps that lead to a lab's tests. An assignment lacks the sections of the other assignments. */
@@ -72,7 +72,7 @@ export function planOf(lab: LabInfo): Plan {
 }
 
 /** Returns the progress of the code that has been built. */
-export function progressOfCode({ lab, loaded }: Built): Progress {
+export function progressOfCode({ lab, loaded }: BuiltSolution): Progress {
   const folder = folderOf(loaded);
   const runs = folder === undefined ? [] : storedRuns(lab, folder, loaded.layers);
   return progressOf(planOf(lab), runs, versionOf(loaded));
@@ -85,7 +85,11 @@ export function progressInFolder(lab: LabInfo, folder: string): Progress {
 }
 
 /** Lists a folder's runs, oldest first. */
-export function storedRuns(lab: LabInfo, folder: string, layers: Loaded['layers'] = {}): StoredRun[] {
+export function storedRuns(
+  lab: LabInfo,
+  folder: string,
+  layers: LoadedImplementation['layers'] = {},
+): StoredRun[] {
   const file = fileOf(lab, folder);
   try {
     if (existsSync(file)) return runsSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
@@ -98,7 +102,7 @@ export function storedRuns(lab: LabInfo, folder: string, layers: Loaded['layers'
 }
 
 /** Stores the results of the code that has been built. */
-export function storeResults({ lab, loaded }: Built, results: readonly Result[]): void {
+export function storeResults({ lab, loaded }: BuiltSolution, results: readonly Result[]): void {
   const folder = folderOf(loaded);
   if (folder === undefined) return;
   const [before, version, at] = [storedRuns(lab, folder, loaded.layers), versionOf(loaded), Date.now()];
@@ -107,7 +111,7 @@ export function storeResults({ lab, loaded }: Built, results: readonly Result[])
 }
 
 /** Records that the learner has moved on from a step, so that no unpassed step up to that one comes next. */
-export function storeMovePast(built: Built, step: string): void {
+export function storeMovePast(built: BuiltSolution, step: string): void {
   const { lab, loaded } = built;
   const [folder, progress] = [folderOf(loaded), progressOfCode(built)];
   const all = [...progress.steps.keys()];
@@ -134,11 +138,11 @@ function write(lab: LabInfo, folder: string, runs: readonly StoredRun[]): void {
 }
 
 /** Our own code has no progress, and a student in Go follows MIT's handout. */
-function folderOf({ lab, source }: Loaded): string | undefined {
+function folderOf({ lab, source }: LoadedImplementation): string | undefined {
   return lab.dialect === undefined ? source.path : undefined;
 }
 
-function versionOf({ bundle, layers }: Loaded): Tested {
+function versionOf({ bundle, layers }: LoadedImplementation): CodeVersion {
   const hashes = Object.values(layers).map((layer) => layer.bundle.hash);
   return { code: bundle.hash, layers: hashes.join() };
 }

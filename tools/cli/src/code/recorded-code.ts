@@ -1,5 +1,5 @@
 import { hasMark, writeWhole } from '@lockstep/files';
-import { engine, otherLanguage, ReferenceShelf, type Loaded } from '@lockstep/runs';
+import { engine, otherLanguage, ReferenceCache, type LoadedImplementation } from '@lockstep/runs';
 import type { Bundle, LabInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { readdirSync, readFileSync, rmSync, statSync, utimes } from 'node:fs';
@@ -8,7 +8,7 @@ import * as z from 'zod';
 import { testIds } from '../labs/choose.ts';
 import { UsageError } from '../terminal/exit.ts';
 import { shortPath } from '../terminal/shell.ts';
-import { findSuites, lookFor } from './failure-source.ts';
+import { findSuites, resolveRecordedPath } from './failure-source.ts';
 import type { KnownFailure } from './known-failures.ts';
 import { loadSuites } from './load.ts';
 
@@ -24,7 +24,10 @@ const BUNDLE_START = /^\{"name":".*?","hash":"\w+","js":"/;
 const bundleSchema = z.strictObject({ name: z.string(), hash: z.string(), js: z.string(), map: z.string() });
 
 /** Saves the code that failed, so that it can still be replayed after the student has changed it. */
-export function keepCode(failures: string, { bundle, layers }: Pick<Loaded, 'bundle' | 'layers'>): void {
+export function saveFailedCode(
+  failures: string,
+  { bundle, layers }: Pick<LoadedImplementation, 'bundle' | 'layers'>,
+): void {
   const own = Object.values(layers).flatMap((layer) => (layer.path === undefined ? [] : [layer.bundle]));
   const folder = resolve(failures, FOLDER);
   // Rewrite existing files too, because their modification time records when the code last failed.
@@ -48,10 +51,10 @@ export async function loadRecorded(
   lab: LabInfo,
   failure: Failure,
   file: string,
-): Promise<Loaded> {
+): Promise<LoadedImplementation> {
   const suites = findSuites(failure, file, testIds(lab)).map((path) => resolve(path));
-  const shelf = new ReferenceShelf(engine, labs);
-  const layers: Record<string, Loaded['layers'][string]> = {};
+  const shelf = new ReferenceCache(engine, labs);
+  const layers: Record<string, LoadedImplementation['layers'][string]> = {};
   for (const [id, { path, lab: other, hash }] of Object.entries(failure.layers)) {
     const reference = await shelf.bundleIfThere(id);
     const spare = reference === undefined ? {} : { reference };
@@ -76,15 +79,15 @@ export async function loadRecorded(
 
 /** A failure's paths start where its test ran, which may not be the current folder. */
 function pathFromHere(path: string, file: string): string {
-  const found = lookFor(path, file);
+  const found = resolveRecordedPath(path, file);
   return found === undefined ? path : shortPath(resolve(found));
 }
 
 /** Replaces the student's code with the version that had a failure. Returns nothing if that can't run. */
 export async function withRecordedCode(
-  now: Loaded,
+  now: LoadedImplementation,
   { implementation, layers, file }: KnownFailure,
-): Promise<Loaded | undefined> {
+): Promise<LoadedImplementation | undefined> {
   try {
     const below = Object.entries(now.layers).map(([id, layer]) => [
       id,
@@ -98,13 +101,13 @@ export async function withRecordedCode(
 }
 
 /** Keeps the code of a failure from being deleted for its age. */
-export function keepLonger({ implementation, layers, file }: KnownFailure): void {
+export function extendCodeRetention({ implementation, layers, file }: KnownFailure): void {
   for (const { hash } of [implementation, ...Object.values(layers)])
     utimes(codePath(file, hash), new Date(), new Date(), () => undefined);
 }
 
 /** True if the code that failed is saved next to the failure's file, and can run. */
-export function hasKeptCode(failure: Failure, file: string): Promise<boolean> {
+export function hasSavedCode(failure: Failure, file: string): Promise<boolean> {
   return readRunnable(file, failure.implementation.hash, failure).then(
     () => true,
     () => false,

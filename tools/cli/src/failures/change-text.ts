@@ -6,7 +6,7 @@ import {
   type LineIndex,
   type Phrases,
 } from '@lockstep/test-harness/trace';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 
 /** What the texts of a run's changes depend on. */
 export interface Wording {
@@ -24,9 +24,9 @@ export function describeEntry(
 ): string {
   const show = (text: string): string => withShortNames(visibleText(text), seed);
   const valueOf = (text: string | undefined): string => {
-    if (text === undefined) return said(io, '(none)');
+    if (text === undefined) return localize(io, '(none)');
     const value = phrases.of(text);
-    return show(typeof value === 'string' ? value : said(io, value));
+    return show(typeof value === 'string' ? value : localize(io, value));
   };
   const name = show(entry.name);
   const { key = '', atUs = 0, stack = [] } = entry.write ?? {};
@@ -40,38 +40,41 @@ export function describeEntry(
       if (name.endsWith('<-')) return `${name} ${valueOf(entry.after)}`;
       return `${name} ${valueOf(entry.before)} ${io.ascii ? '->' : '→'} ${valueOf(entry.after)}`;
     case 'initial':
-      return said(io, `${name} starts as ${valueOf(entry.after)}`);
+      return localize(io, `${name} starts as ${valueOf(entry.after)}`);
     case 'unreadable':
-      return said(io, `${name} was written, but its value can't be read`);
+      return localize(io, `${name} was written, but its value can't be read`);
     case 'repeated':
-      return said(io, `${name} changes again; this line's further changes in this step are left out`);
+      return localize(io, `${name} changes again; this line's further changes in this step are left out`);
     case 'oversized':
-      return said(io, `${name}: too large to follow whole, so changes in its older parts may be missing`);
+      return localize(io, `${name}: too large to follow whole, so changes in its older parts may be missing`);
     case 'crash':
-      return said(io, 'crashes');
+      return localize(io, 'crashes');
     case 'restart':
-      return said(io, 'restarts');
+      return localize(io, 'restarts');
     case 'write':
-      return said(io, `writes ${access} to its disk`);
+      return localize(io, `writes ${access} to its disk`);
     case 'removal':
-      return said(io, `removes "${name}" from its disk`);
+      return localize(io, `removes "${name}" from its disk`);
     case 'read':
-      if (entry.write !== undefined) return said(io, `reads ${access}, written at ${when}`);
-      if (entry.after === undefined) return said(io, `reads "${name}" from its disk, and finds nothing`);
-      return said(io, `reads ${access} from its disk`);
+      if (entry.write !== undefined) return localize(io, `reads ${access}, written at ${when}`);
+      if (entry.after === undefined) return localize(io, `reads "${name}" from its disk, and finds nothing`);
+      return localize(io, `reads ${access} from its disk`);
     case 'more keys':
-      return said(io, `does the same for ${valueOf(entry.after)} more of its keys, up to "${name}"`);
+      return localize(io, `does the same for ${valueOf(entry.after)} more of its keys, up to "${name}"`);
     case 'never saved':
-      return said(io, `never saved: it had ${had}, but no write to the disk has that value`);
+      return localize(io, `never saved: it had ${had}, but no write to the disk has that value`);
     case 'save lost':
-      return said(io, `lost: it wrote ${had} to ${stored} at ${when}, but the disk didn't keep that write`);
+      return localize(
+        io,
+        `lost: it wrote ${had} to ${stored} at ${when}, but the disk didn't keep that write`,
+      );
     case 'save removed':
-      return said(io, `removed: it had saved ${had}, but removed ${stored} at ${when}`);
+      return localize(io, `removed: it had saved ${had}, but removed ${stored} at ${when}`);
     case 'save replaced':
-      return said(io, `overwritten: it had saved ${had}, but wrote ${stored} without it at ${when}`);
+      return localize(io, `overwritten: it had saved ${had}, but wrote ${stored} without it at ${when}`);
     case 'never loaded':
-      return said(io, `never loaded: it saved ${had} in ${stored} at ${when}, but doesn't read that now`);
+      return localize(io, `never loaded: it saved ${had} in ${stored} at ${when}, but doesn't read that now`);
     case 'loaded':
-      return said(io, `on disk: it saved ${had} in ${stored} at ${when}, and reads that now`);
+      return localize(io, `on disk: it saved ${had} in ${stored} at ${when}, and reads that now`);
   }
 }

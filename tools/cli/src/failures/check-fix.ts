@@ -1,13 +1,13 @@
 /* Any edit changes what a seed does, so one pass proves little. The old code shows how many seeds a failure needs. */
 import {
   chanceOfLuck,
-  CLEAR,
+  EARLY_STOP_CHANCE,
   engine,
   isUnsafe,
   looksFixed,
   recordFailures,
   type Comparison,
-  type Loaded,
+  type LoadedImplementation,
   type VersionComparison,
 } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
@@ -15,8 +15,8 @@ import { headline, visibleText, wrap } from '@lockstep/test-harness/trace';
 import { saveNote, type KnownFailure } from '../code/known-failures.ts';
 import { withRecordedCode } from '../code/recorded-code.ts';
 import { allTests } from '../labs/choose.ts';
-import { said, type Io } from '../terminal/io.ts';
-import { whileSaying } from '../terminal/progress.ts';
+import { localize, type Io } from '../terminal/io.ts';
+import { withStatusMessage } from '../terminal/progress.ts';
 import { count } from '../terminal/table.ts';
 import { checkExactly, describeForks, describeHidden } from './check-exactly.ts';
 import { replayCommand } from './failure-view.ts';
@@ -31,7 +31,7 @@ const FIRST_SEED = 101;
 /** Only the new code can show that the bug is still there, so it gets twice the time. */
 const NEW_WEIGHT = 2;
 /** A fix of a frequent failure may leave a rarer one. */
-const LEAST_SEEDS = 30;
+const MIN_SEEDS = 30;
 /** The share of the time for those seeds, if the failing run itself has confirmed the fix. */
 const SHARE_AFTER_FIX = 0.025;
 
@@ -61,14 +61,14 @@ interface Findings {
  */
 export async function checkFix(
   io: Io,
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   known: readonly [KnownFailure, ...KnownFailure[]],
   options: CheckOptions,
 ): Promise<WrittenFailure[]> {
   const checking = withDeadline(options.ms, options.signal, (signal) =>
     gather(loaded, known, { ...options, signal }),
   );
-  const [exact, { tests, same, other }] = await whileSaying(
+  const [exact, { tests, same, other }] = await withStatusMessage(
     io,
     'checking your fix; Ctrl-C skips this',
     checking,
@@ -93,16 +93,16 @@ export async function checkFix(
   });
   const written = await writeFailures(io, failures, loaded, { hasPages: false });
   if (same === undefined) showAnswer(io, exact, tests, options);
-  else io.out(said(io, 'That pass was luck: an edit changes which seeds fail.'));
+  else io.out(localize(io, 'That pass was luck: an edit changes which seeds fail.'));
   for (const [i, { failure, file }] of written.entries()) {
     const [{ id }, { seed }] = [failure.test, failure];
     const text =
       exact.kind === 'fails'
-        ? said(io, `${id} still fails, with seed ${seed} and other timing: `)
+        ? localize(io, `${id} still fails, with seed ${seed} and other timing: `)
         : rows[i] === same
-          ? said(io, `${id} still fails, with seed ${seed}: `)
-          : said(io, `${id} fails in another way, with seed ${seed}: `);
-    io.out(io.colors.red(`✗ ${visibleText(text)}${said(io, headline(failure.verdict))}`));
+          ? localize(io, `${id} still fails, with seed ${seed}: `)
+          : localize(io, `${id} fails in another way, with seed ${seed}: `);
+    io.out(io.colors.red(`✗ ${visibleText(text)}${localize(io, headline(failure.verdict))}`));
     if (file !== undefined) io.out(`  ${replayCommand(io, file)}`);
   }
   return written;
@@ -110,16 +110,16 @@ export async function checkFix(
 
 /** Says that a fix wasn't checked, and gives the command that checks it. */
 export function showUnchecked(io: Io, longer: string): void {
-  io.out(io.colors.yellow(`? ${said(io, `That pass may be luck. To check: ${longer}`)}`));
+  io.out(io.colors.yellow(`? ${localize(io, `That pass may be luck. To check: ${longer}`)}`));
 }
 
 /** Identifies the code with its lower layers. */
-export function versionOf({ bundle, layers }: Loaded): string {
+export function versionOf({ bundle, layers }: LoadedImplementation): string {
   return [bundle.hash, ...Object.values(layers).map((layer) => layer.bundle.hash)].join();
 }
 
 async function gather(
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   known: readonly [KnownFailure, ...KnownFailure[]],
   options: CheckOptions,
 ): Promise<[VersionComparison, Findings]> {
@@ -140,7 +140,11 @@ interface Pair {
   failed: number;
 }
 
-async function pairsOf(loaded: Loaded, known: readonly KnownFailure[], oldWeight: number): Promise<Pair[]> {
+async function pairsOf(
+  loaded: LoadedImplementation,
+  known: readonly KnownFailure[],
+  oldWeight: number,
+): Promise<Pair[]> {
   const versions = await Promise.all(known.map((one) => withRecordedCode(loaded, one)));
   const recorded = versions.find((version) => version !== undefined);
   return [...new Set(known.map(({ test }) => test))]
@@ -158,7 +162,7 @@ async function pairsOf(loaded: Loaded, known: readonly KnownFailure[], oldWeight
 }
 
 async function countSeeds(
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   known: readonly [KnownFailure, ...KnownFailure[]],
   { ms, jobs, signal }: CheckOptions,
   isConfirmed: boolean,
@@ -203,10 +207,10 @@ async function countSeeds(
         signal: limited,
         onRow: (row, probe) => {
           take(row, probe);
-          const isClear = isConfirmed || chanceOfLuck(tests()) <= CLEAR;
+          const isClear = isConfirmed || chanceOfLuck(tests()) <= EARLY_STOP_CHANCE;
           if (isClear) for (const { old } of pairs) if (old !== undefined) old.weight = 0;
           const hasEnough = ({ counted, spentMs }: Probe): boolean =>
-            counted >= LEAST_SEEDS || (isConfirmed && spentMs + row.wallMs > ms * SHARE_AFTER_FIX);
+            counted >= MIN_SEEDS || (isConfirmed && spentMs + row.wallMs > ms * SHARE_AFTER_FIX);
           if (same !== undefined || (isClear && pairs.every(({ now }) => hasEnough(now)))) stop();
         },
       },
@@ -224,11 +228,11 @@ function showAnswer(
   const sum = (name: keyof Comparison): number => tests.reduce((total, one) => total + one[name], 0);
   const counts =
     sum('oldRuns') === 0
-      ? said(
+      ? localize(
           io,
           `Your code passed ${count(sum('newRuns'), 'new seed')}, with no runs of the old code to compare.`,
         )
-      : said(
+      : localize(
           io,
           `The old code failed ${sum('oldFailures')} of ${sum('oldRuns')} seeds, and yours none of ${sum('newRuns')}.`,
         );
@@ -238,20 +242,20 @@ function showAnswer(
   };
   if (exact.kind === 'fixed') {
     const seeds =
-      sum('newRuns') === 0 ? [] : [said(io, `It also passed ${count(sum('newRuns'), 'new seed')}.`)];
+      sum('newRuns') === 0 ? [] : [localize(io, `It also passed ${count(sum('newRuns'), 'new seed')}.`)];
     return show('green', '✓', describeForks(io, exact.atMs), ...seeds);
   }
   if (exact.kind === 'hidden') show('yellow', '!', describeHidden(io));
-  if (looksFixed(tests)) return show('green', '✓', said(io, 'That looks fixed.'), counts);
+  if (looksFixed(tests)) return show('green', '✓', localize(io, 'That looks fixed.'), counts);
   if (exact.kind === 'unknown' && tests.length === 0)
     return show(
       'yellow',
       '?',
-      said(io, 'That pass may be luck. Only "lockstep explore" injects these faults, so run it again.'),
+      localize(io, 'That pass may be luck. Only "lockstep explore" injects these faults, so run it again.'),
     );
   const doubt = signal.aborted
-    ? said(io, 'The check was skipped, so that pass may be luck.')
-    : said(io, 'Time ran out, so that pass may be luck.');
+    ? localize(io, 'The check was skipped, so that pass may be luck.')
+    : localize(io, 'Time ran out, so that pass may be luck.');
   if (tests.length > 0) show('yellow', '?', doubt, ...(sum('newRuns') === 0 ? [] : [counts]));
-  io.out(`  ${said(io, `To look longer: ${longer}`)}`);
+  io.out(`  ${localize(io, `To look longer: ${longer}`)}`);
 }

@@ -14,7 +14,7 @@ import {
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { codeFolders, findCitedFile, withPaths } from '../code/cited-files.ts';
-import { rowColumns, said, type Io } from '../terminal/io.ts';
+import { rowColumns, localize, type Io } from '../terminal/io.ts';
 import { shortPath } from '../terminal/shell.ts';
 
 const MAX_CALLERS = 3;
@@ -47,10 +47,10 @@ export function showCodeFrame(io: Io, failure: Failure): void {
   const folders = codeFolders(failure);
   const placeOf = (id: number): string => visibleText(withPaths(index.nameOf(id), folders));
   io.out('');
-  io.out(`  ${said(io, heading)} ${io.colors.cyan(placeOf(line))}`);
+  io.out(`  ${localize(io, heading)} ${io.colors.cyan(placeOf(line))}`);
   showAround(io, index, line);
   for (const id of callers.slice(0, MAX_CALLERS))
-    io.out(withCode(io, `    ${said(io, `called from ${placeOf(id)}`)}  `, index.textOf(id)));
+    io.out(withCode(io, `    ${localize(io, `called from ${placeOf(id)}`)}  `, index.textOf(id)));
 }
 
 /** Formats a line of code that has no heading. It starts with its path, or with its number if it has no path. */
@@ -81,7 +81,7 @@ function showTestLine(io: Io, { verdict, suites }: Failure): boolean {
   const index = new LineIndex({ steps: [], events: [], files: [{ path, text: readFileSync(file, 'utf8') }] });
   const id = index.idOf({ file: path, line: Number(line) });
   io.out('');
-  io.out(`  ${said(io, 'The test failed here:')} ${io.colors.cyan(visibleText(`${path}:${line}`))}`);
+  io.out(`  ${localize(io, 'The test failed here:')} ${io.colors.cyan(visibleText(`${path}:${line}`))}`);
   showAround(io, index, id);
   return true;
 }

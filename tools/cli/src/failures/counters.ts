@@ -24,7 +24,7 @@ export function withCountersJoined(entries: readonly HistoryEntry[]): HistoryEnt
 }
 
 /** Drops the changes of a flag that one step sets and clears again, such as `isApplying`. No other step sees them. */
-export function withoutBlinks(entries: readonly HistoryEntry[]): HistoryEntry[] {
+export function withoutTransientFlags(entries: readonly HistoryEntry[]): HistoryEntry[] {
   const flips = entries.filter(({ before, after }) => FLAG.includes(before) && FLAG.includes(after));
   const flags = Map.groupBy(flips, ({ atUs, node, name }) => `${atUs} ${node} ${name}`).values();
   const blinks = new Set(flags.filter((all) => all[0]?.before === all.at(-1)?.after).flatMap((all) => all));

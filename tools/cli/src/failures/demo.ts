@@ -1,4 +1,4 @@
-import { engine, failureContext, type Loaded } from '@lockstep/runs';
+import { engine, failureContext, type LoadedImplementation } from '@lockstep/runs';
 import { hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { describeFailure, makeFailure, Phrases, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { chooseTests, usableLabs } from '../labs/choose.ts';
 import { DEMOS, type Demo } from '../language/demos.ts';
 import { EXIT, UsageError } from '../terminal/exit.ts';
 import { interruptible } from '../terminal/interrupt.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { suggest } from '../terminal/nearest.ts';
 import { ownCommand } from '../terminal/shell.ts';
 import { renderTable } from '../terminal/table.ts';
@@ -48,10 +48,16 @@ function notHere(): UsageError {
 function list(io: Io, labs: readonly LabInfo[]): void {
   const demos = DEMOS.filter((one) => findBug(labs, one) !== undefined);
   if (demos.length === 0) throw notHere();
-  const rows = demos.map(({ name, title }) => [`  ${name}`, said(io, title)]);
-  io.out(renderTable(io, [{ title: said(io, 'demonstration') }, { title: said(io, 'what it shows') }], rows));
+  const rows = demos.map(({ name, title }) => [`  ${name}`, localize(io, title)]);
+  io.out(
+    renderTable(
+      io,
+      [{ title: localize(io, 'demonstration') }, { title: localize(io, 'what it shows') }],
+      rows,
+    ),
+  );
   io.out('');
-  io.out(said(io, `Each takes a few seconds: ${ownCommand()} demo ${demos[0]?.name ?? ''}`));
+  io.out(localize(io, `Each takes a few seconds: ${ownCommand()} demo ${demos[0]?.name ?? ''}`));
 }
 
 async function run(io: Io, chosen: Demo, signal: AbortSignal): Promise<number> {
@@ -61,7 +67,9 @@ async function run(io: Io, chosen: Demo, signal: AbortSignal): Promise<number> {
   const { lab, patch } = found;
   const suite = chosen.isOfClients === true ? [join(lab.folder, 'src', 'demos.ts')] : [];
   const asked = { test: chosen.test, seed: chosen.seed };
-  const make = async (options: { readonly patch?: string }): Promise<[Loaded, Row | undefined]> => {
+  const make = async (options: {
+    readonly patch?: string;
+  }): Promise<[LoadedImplementation, Row | undefined]> => {
     const loaded = await loadImplementation(labs, lab, { ...options, suite });
     return [loaded, await runRecorded(loaded, asked, signal)];
   };
@@ -76,19 +84,19 @@ async function run(io: Io, chosen: Demo, signal: AbortSignal): Promise<number> {
   showMoral(io, chosen, sound);
   if (written?.file === undefined) return EXIT.ok;
   const change = `${replayCommand(io, written.file).replace(' replay ', ' view ')} --serve`;
-  io.out(`  ${said(io, `The whole run, as a page: ${io.colors.bold(written.page ?? '')}`)}`);
-  io.out(`  ${said(io, `To experiment with it: ${change}`)}`);
+  io.out(`  ${localize(io, `The whole run, as a page: ${io.colors.bold(written.page ?? '')}`)}`);
+  io.out(`  ${localize(io, `To experiment with it: ${change}`)}`);
   return EXIT.ok;
 }
 
-async function failureOf(loaded: Loaded, row: Row): Promise<Failure | undefined> {
+async function failureOf(loaded: LoadedImplementation, row: Row): Promise<Failure | undefined> {
   const [test] = chooseTests(loaded.lab, { pattern: row.test });
   const { id, title, about } = test ?? { id: row.test, title: row.test, about: '' };
   return makeFailure(row, { ...(await failureContext(engine, loaded)), test: { id, title, about } });
 }
 
 function showStory(io: Io, { title, story }: Demo): void {
-  io.out(io.colors.bold(said(io, title)));
+  io.out(io.colors.bold(localize(io, title)));
   io.out('');
   paragraph(io, story);
   io.out('');
@@ -103,7 +111,7 @@ function showPicture(io: Io, { isOfClients }: Demo, row: Row, failure: Failure):
   io.out('');
   // The story, the picture and the moral say the rest.
   const violation = { verdict: { ...failure.verdict, explanation: undefined }, seed: failure.seed };
-  for (const line of wrap(describeFailure(violation, (text) => said(io, text)).summary, widthOf(io)))
+  for (const line of wrap(describeFailure(violation, (text) => localize(io, text)).summary, widthOf(io)))
     io.out(`  ${io.colors.red(line)}`);
   io.out('');
 }
@@ -123,13 +131,13 @@ function showOperations(given: Io, { trace = [], states = [], seed }: Row): void
   for (const line of drawOperations(trace, states, {
     columns: widthOf(io),
     ascii: io.ascii,
-    say: (text) => said(io, text),
+    say: (text) => localize(io, text),
   }))
     io.out(line);
 }
 
 function paragraph(io: Io, text: string): void {
-  for (const line of wrap(said(io, text), widthOf(io))) io.out(`  ${line}`);
+  for (const line of wrap(localize(io, text), widthOf(io))) io.out(`  ${line}`);
 }
 
 function widthOf({ columns }: Io): number {

@@ -1,6 +1,6 @@
 import type { Row } from '@lockstep/test-harness/runner';
-import { nodesOf, Phrases, visibleText, worded } from '@lockstep/test-harness/trace';
-import { said, type Io } from '../terminal/io.ts';
+import { nodesOf, Phrases, visibleText, withPhrase } from '@lockstep/test-harness/trace';
+import { localize, type Io } from '../terminal/io.ts';
 import {
   eventsIn,
   eventsOf,
@@ -42,10 +42,10 @@ export function showLogs(
 ): void {
   const logs = eventsOf(only, eventsIn(trace, window)).filter(({ kind }) => kind === 'log');
   showMissingStart(io, trace, window);
-  if (logs.length === 0) io.out(said(io, 'The code printed nothing.'));
-  for (const { atUs, node = said(io, 'test'), text, phrase } of logs) {
+  if (logs.length === 0) io.out(localize(io, 'The code printed nothing.'));
+  for (const { atUs, node = localize(io, 'test'), text, phrase } of logs) {
     const time = (atUs / 1000).toFixed(2).padStart(TIME_COLUMNS);
-    const line = phrase === undefined ? text : said(io, worded(text, phrase));
+    const line = phrase === undefined ? text : localize(io, withPhrase(text, phrase));
     if (raw !== undefined && phrase === undefined) raw(text.replace(SCOPE, ''));
     else io.out(`${io.colors.dim(time)}  ${visibleText(node)}  ${visibleText(line)}`);
   }

@@ -17,7 +17,7 @@ import {
 import { stripVTControlCharacters } from 'node:util';
 import { codeFolders, withPaths } from '../code/cited-files.ts';
 import { shortFailure } from '../code/output-folder.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord } from '../terminal/shell.ts';
 import { renderTable, type Column } from '../terminal/table.ts';
 import { quotedLine, showCodeFrame } from './code-frame.ts';
@@ -82,14 +82,14 @@ const ROWS = 40;
 /** Prints a failure: one sentence, the evidence, the code, and how to reproduce it. */
 export function showFailure(given: Io, failure: Failure, options: FailureViewOptions): void {
   const { verdict, test, seed } = failure;
-  const whole = describeFailure(failure, (text) => said(given, text));
+  const whole = describeFailure(failure, (text) => localize(given, text));
   const isAsked = options.rows !== undefined || options.window !== undefined || options.next === 'shrink';
   const index = new LineIndex(failure.lines);
   const isShort = !isAsked && options.page !== undefined;
   const main = whole.rows.filter(({ isMinor }) => isMinor !== true);
   const report = isShort ? { ...whole, rows: main } : whole;
   const io = withNames(given, seed);
-  const title = `${said(given, `${test.id}, seed ${visibleText(seed)}: `)}${report.name}`;
+  const title = `${localize(given, `${test.id}, seed ${visibleText(seed)}: `)}${report.name}`;
   for (const [i, line] of wrap(title, io.columns - 2).entries())
     io.out(io.colors.bold(io.colors.red(`${i === 0 ? '✗' : ' '} ${line}`)));
   io.out('');
@@ -102,14 +102,14 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
   );
   const more =
     report.rows.length < whole.rows.length ? ["The failure's page, linked below, has more evidence."] : [];
-  const remarks = [...more, ...(empty ? [empty] : [])].map((text) => ({ text: said(io, text) }));
+  const remarks = [...more, ...(empty ? [empty] : [])].map((text) => ({ text: localize(io, text) }));
   const folders = codeFolders(failure);
   showRows(io, [...report.rows, ...remarks], index, folders);
   for (const frame of report.stack?.split('\n') ?? [])
     io.out(`${INDENT}${INDENT}${visibleText(withPaths(frame, folders))}`);
   showCodeFrame(io, failure);
   const ran = report.ran?.toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0)) ?? [];
-  showRows(io, ran, index, folders, `\n${INDENT}${said(io, 'Some of your lines that ran:')}`);
+  showRows(io, ran, index, folders, `\n${INDENT}${localize(io, 'Some of your lines that ran:')}`);
   if (!report.isComplete || isAsked) {
     // The states show what is stuck, but rarely why something was wrong.
     if (isAsked || (verdict.kind !== 'safety' && firstMistake(verdict) === undefined))
@@ -121,7 +121,7 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
   if (report.rule !== undefined) paragraph(io, report.rule, padded(io, 'The rule'));
   // A known mistake often has nothing to do with what the test is about, and neither does a random plan's story.
   if (firstMistake(verdict) === undefined && !(report.isComplete && failure.plan !== null))
-    paragraph(io, said(io, test.about), padded(io, 'The test'));
+    paragraph(io, localize(io, test.about), padded(io, 'The test'));
   showWhatNext(given, failure, options);
 }
 
@@ -176,7 +176,7 @@ function showTimeline(
   const events = recorded?.trace ?? failure.trace?.events ?? [];
   if (events.length === 0) {
     if (window !== undefined)
-      paragraph(io, said(io, 'This run has no recording, so there are no events to list.'));
+      paragraph(io, localize(io, 'This run has no recording, so there are no events to list.'));
     return;
   }
   io.out('');
@@ -282,6 +282,6 @@ function paragraph(io: Io, text: string, label = '', paint = (line: string) => l
 }
 
 function padded(io: Io, label: string): string {
-  const text = said(io, label);
+  const text = localize(io, label);
   return text + ' '.repeat(Math.max(1, LABEL_COLUMNS - displayWidth(text)));
 }

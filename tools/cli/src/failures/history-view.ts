@@ -10,7 +10,7 @@ import {
   type HistoryEntry,
   type HistoryQuery,
 } from '@lockstep/test-harness/trace';
-import { rowColumns, said, type Io } from '../terminal/io.ts';
+import { rowColumns, localize, type Io } from '../terminal/io.ts';
 import { describeEntry, type Wording } from './change-text.ts';
 import { quotedLine } from './code-frame.ts';
 import { functionAt } from './function-name.ts';
@@ -34,7 +34,7 @@ export function showHistory(io: Io, history: History, options: HistoryViewOption
   if (files === undefined)
     showProse(
       io,
-      said(io, 'These are the states that the lab shows after each step, so they have no lines.'),
+      localize(io, 'These are the states that the lab shows after each step, so they have no lines.'),
     );
   if (entries.length > 0) io.out('');
   showEntries(io, entries, index, options);
@@ -42,19 +42,19 @@ export function showHistory(io: Io, history: History, options: HistoryViewOption
   if (first !== undefined && changes.length < total) {
     const earlier = `--to ${(first.atUs / 1000).toFixed(2)}ms`;
     io.out('');
-    showProse(io, said(io, `Showing the last ${changes.length} of ${total} changes.`), io.colors.bold);
+    showProse(io, localize(io, `Showing the last ${changes.length} of ${total} changes.`), io.colors.bold);
     // If all of these changes have one time, a range that ends there would show them again.
     const isOneTime = hundredths(first.atUs / 1000) === hundredths((changes.at(-1) ?? first).atUs / 1000);
     const advice = isOneTime
-      ? said(io, `For the rest, add --last ${total}.`)
-      : said(io, `For the rest, add ${earlier} or --last ${total}.`);
+      ? localize(io, `For the rest, add --last ${total}.`)
+      : localize(io, `For the rest, add ${earlier} or --last ${total}.`);
     showProse(io, advice, io.colors.bold);
   }
   if (history.hasObjects) {
     io.out('');
     showProse(
       io,
-      said(
+      localize(
         io,
         'This field holds objects. The list can miss a change by a library function such as Reflect.set, or one ' +
           "that reaches a part through a call or another name. If you suspect that, ask for the part's own name.",
@@ -74,11 +74,11 @@ export function showProse(io: Io, text: string, paint = (line: string): string =
 
 function headingOf(io: Io, { field = '', node, fromMs, toMs }: HistoryQuery, total: number): string {
   const name = visibleText(field);
-  const where = node === undefined ? said(io, 'all nodes') : visibleText(node);
+  const where = node === undefined ? localize(io, 'all nodes') : visibleText(node);
   const isWhole = fromMs === undefined && toMs === undefined;
   const when = isWhole ? '' : `\n${describeWindow(io, { fromMs: fromMs ?? 0, toMs: toMs ?? Infinity })}`;
-  if (total > 0) return said(io, `Changes of ${name} on ${where}`) + when;
-  return said(io, `No changes of ${name} on ${where}`) + when;
+  if (total > 0) return localize(io, `Changes of ${name} on ${where}`) + when;
+  return localize(io, `No changes of ${name} on ${where}`) + when;
 }
 
 function showEntries(io: Io, entries: readonly HistoryEntry[], index: LineIndex, wording: Wording): void {

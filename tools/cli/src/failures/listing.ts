@@ -11,10 +11,10 @@ import {
   renderSteps,
   renderTimeline,
   renderWhy,
-  selectNews,
+  selectKeyEvents,
   timelineLegend,
   withShortNames,
-  worded,
+  withPhrase,
   type History,
   type SourceLines,
   type TimelineOptions,
@@ -23,10 +23,10 @@ import {
   type Failure,
 } from '@lockstep/test-harness/trace';
 import { UsageError } from '../terminal/exit.ts';
-import { rowColumns, said, type Io } from '../terminal/io.ts';
+import { rowColumns, localize, type Io } from '../terminal/io.ts';
 import { WINDOW_ROWS } from '../terminal/options.ts';
 import { describeEntry, type Wording } from './change-text.ts';
-import { withCountersJoined, withoutBlinks } from './counters.ts';
+import { withCountersJoined, withoutTransientFlags } from './counters.ts';
 
 /** An interval of virtual time in ms, including both ends. */
 export interface Window {
@@ -48,7 +48,7 @@ export interface ListingOptions {
 
 /** Returns an {@link Io} whose texts have the short names of a run's values. */
 export function withNames(io: Io, seed: string): Io {
-  return { ...io, say: (text) => withShortNames(said(io, text), seed) };
+  return { ...io, say: (text) => withShortNames(localize(io, text), seed) };
 }
 
 /** Prints the end of a run, with a legend. */
@@ -65,7 +65,7 @@ export function showWhy(
   // The violation is printed next to the timeline, so its row only names it. Without a stack, a hang's row says more.
   const steps = why.map((step) =>
     step.kind === 'violation' && (verdict.kind !== 'hang' || verdict.stack !== undefined)
-      ? { ...step, text: said(io, headline(verdict)) }
+      ? { ...step, text: localize(io, headline(verdict)) }
       : step,
   );
   // Each step says in words what its mark means, so there is no legend.
@@ -82,7 +82,7 @@ function styleFor(io: Io): Pick<TimelineOptions, 'width' | 'ascii' | 'paint' | '
     width: rowColumns(io),
     ascii: io.ascii,
     paint: painter(io),
-    say: ({ text, phrase }) => said(io, worded(text, phrase)),
+    say: ({ text, phrase }) => localize(io, withPhrase(text, phrase)),
   };
 }
 
@@ -91,7 +91,7 @@ const LEGEND_GAP = '   ';
 
 function showLines(io: Io, lines: readonly string[]): void {
   for (const line of lines) io.out(line);
-  for (const line of legendLines(said(io, timelineLegend(io.ascii)), io.columns - LEGEND_INDENT.length))
+  for (const line of legendLines(localize(io, timelineLegend(io.ascii)), io.columns - LEGEND_INDENT.length))
     io.out(io.colors.dim(`${LEGEND_INDENT}${line}`));
 }
 
@@ -151,14 +151,14 @@ export function showWindow(
   // The first line is the header.
   if (lines.length < 2) {
     const last = formatMs((trace.at(-1)?.atUs ?? 0) / 1000);
-    const end = said(io, `; the last event of the run is at ${last}.`);
+    const end = localize(io, `; the last event of the run is at ${last}.`);
     const what = own.length === 0 ? ', nothing happens' : ', only minor events happen';
-    io.out(`  ${stretch}${said(io, what)}${end}`);
+    io.out(`  ${stretch}${localize(io, what)}${end}`);
     return;
   }
   const down = downAt(trace, window, options.nodes);
-  const isDown = down.length === 0 ? '' : said(io, ` (down at first: ${down.join(', ')})`);
-  io.out(`  ${said(io, `${stretch}${isDown}: `).trimEnd()}`);
+  const isDown = down.length === 0 ? '' : localize(io, ` (down at first: ${down.join(', ')})`);
+  io.out(`  ${localize(io, `${stretch}${isDown}: `).trimEnd()}`);
   showLines(io, lines);
   const remarks =
     code === undefined
@@ -167,10 +167,12 @@ export function showWindow(
           'This list has no lines or changes. For changes, add --field NAME.',
         ]
       : ["Timers aren't listed.", 'A message has the line that sent it, and a change the line that made it.'];
-  for (const remark of remarks) io.out(`  ${said(io, remark)}`);
+  for (const remark of remarks) io.out(`  ${localize(io, remark)}`);
   if (cutAtUs === undefined) return;
   const next = `--from ${(window.toMs + 0.01).toFixed(2)}ms`;
-  io.out(io.colors.bold(`  ${said(io, `The list stops after ${WINDOW_ROWS} events. To go on: ${next}`)}`));
+  io.out(
+    io.colors.bold(`  ${localize(io, `The list stops after ${WINDOW_ROWS} events. To go on: ${next}`)}`),
+  );
 }
 
 /** The lines of a window, and the time of the last one if there was no room for more. */
@@ -189,7 +191,7 @@ function linesWithoutCode(
   window: Window,
   options: Pick<ListingOptions, 'nodes' | 'phrases'>,
 ): Drawn {
-  const rows = selectNews(events, Infinity, true).filter(({ kind }) => kind !== 'send');
+  const rows = selectKeyEvents(events, Infinity, true).filter(({ kind }) => kind !== 'send');
   const cutAtUs = rows.length > WINDOW_ROWS ? rows[WINDOW_ROWS - 1]?.atUs : undefined;
   const listed = eventsIn(events, until(window, cutAtUs));
   return { lines: linesOf(io, listed, { ...options, rows: Infinity, toEnd: true }), cutAtUs };
@@ -204,7 +206,7 @@ function linesWithCode(
 ): Drawn {
   const lines = new LineIndex(code.lines);
   const { entries, total } = code.history;
-  const changes = withCountersJoined(withoutBlinks(entries)).map((entry) => ({
+  const changes = withCountersJoined(withoutTransientFlags(entries)).map((entry) => ({
     atUs: entry.atUs,
     node: entry.node,
     text: describeEntry(io, entry, code, lines),
@@ -220,7 +222,7 @@ function linesWithCode(
 
 /** Picks the events to list. Repeated messages stay, because the list folds them and says how many there were. */
 function withRepeats(events: readonly TraceEvent[]): TraceEvent[] {
-  const news = new Set(selectNews(events, Infinity, true));
+  const news = new Set(selectKeyEvents(events, Infinity, true));
   const endUs = events.findLast(({ kind }) => kind === 'violation')?.atUs ?? Infinity;
   const ends = new Set(events.filter(({ kind, atUs }) => ENDS_OF_CALLS.has(kind) && atUs <= endUs));
   const messages = new Set(ends.values().map(({ message }) => message));
@@ -246,7 +248,7 @@ export function checkNode(node: string | undefined, nodes: readonly string[]): v
 
 /** Names a window, as in "From 350 ms to the end". */
 export function describeWindow(io: Io, { fromMs, toMs }: Window): string {
-  return said(
+  return localize(
     io,
     Number.isFinite(toMs)
       ? (`From ${milliseconds(fromMs)} to ${milliseconds(toMs)}` as const)
@@ -258,7 +260,7 @@ export function describeWindow(io: Io, { fromMs, toMs }: Window): string {
 export function showMissingStart(io: Io, [first]: readonly TraceEvent[], { fromMs }: Window): void {
   if (first === undefined || first.sequence <= 1 || first.atUs / 1000 < fromMs) return;
   io.out(
-    `  ${said(io, `The run is too long to keep whole, so its recording begins at ${formatMs(first.atUs / 1000)}.`)}`,
+    `  ${localize(io, `The run is too long to keep whole, so its recording begins at ${formatMs(first.atUs / 1000)}.`)}`,
   );
 }
 

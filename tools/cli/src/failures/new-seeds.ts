@@ -5,8 +5,8 @@ import {
   runMany,
   SeedTurns,
   weightOf,
-  type Loaded,
-  type SeedTaker,
+  type LoadedImplementation,
+  type TestContender,
 } from '@lockstep/runs';
 import { ChildKeeper, type Row, type TestInfo } from '@lockstep/test-harness/runner';
 import { faultOf } from '../terminal/internal-error.ts';
@@ -16,8 +16,8 @@ const TURN_MS = { typeScript: 300, go: 1_000 };
 const TURNS_PER_CHILD = 2_000;
 
 /** One test on one version of the code, and how many new seeds it has had. */
-export interface Probe extends SeedTaker {
-  readonly loaded: Loaded;
+export interface Probe extends TestContender {
+  readonly loaded: LoadedImplementation;
   readonly test: TestInfo;
   runs: number;
   /** The runs that weren't void. */
@@ -26,7 +26,7 @@ export interface Probe extends SeedTaker {
 }
 
 /** Creates a {@link Probe}. */
-export function probeOf(loaded: Loaded, test: TestInfo, weight = weightOf(test)): Probe {
+export function probeOf(loaded: LoadedImplementation, test: TestInfo, weight = weightOf(test)): Probe {
   return { loaded, test, runs: 0, counted: 0, spentMs: 0, weight };
 }
 
@@ -45,7 +45,8 @@ export async function tryNewSeeds(probes: readonly Probe[], options: NewSeeds): 
   const ended = new AbortController();
   const signal = AbortSignal.any([options.signal, ended.signal]);
   // A child keeps only its latest code optimized, so each version has its own children.
-  const children: { readonly loaded: Loaded; readonly keeper: ChildKeeper; isBusy: boolean }[] = [];
+  const children: { readonly loaded: LoadedImplementation; readonly keeper: ChildKeeper; isBusy: boolean }[] =
+    [];
   const run = async (probe: Probe, seeds: readonly string[]): Promise<number> => {
     const { loaded } = probe;
     let child = children.find((one) => one.loaded === loaded && !one.isBusy);

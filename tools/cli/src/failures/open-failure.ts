@@ -4,12 +4,12 @@ import type { Row } from '@lockstep/test-harness/runner';
 import { headline, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
 import { awaitsRecording, isCodeThatFailed, whatChanged } from '../code/failure-source.ts';
-import { hasKeptCode } from '../code/recorded-code.ts';
+import { hasSavedCode } from '../code/recorded-code.ts';
 import { BrokenWork, UsageError } from '../terminal/exit.ts';
 import { asInternalError, InternalError } from '../terminal/internal-error.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { replayCommand } from './failure-view.ts';
-import { UnfitPlan } from './run-again.ts';
+import { PlanMismatchError } from './run-again.ts';
 import { MissingTest, runOfFile, type RunChoice, type WantedRun } from './wanted-run.ts';
 
 /** The run of a failure file, as this version of Lockstep has executed it. */
@@ -19,7 +19,7 @@ export interface NewRun {
 }
 
 /** What to show of a failure file. */
-export type Opened =
+export type OpenedFailure =
   | ({ readonly shows: 'run' } & NewRun)
   /** `other` is the run that the same code gives now, if there is one. */
   | { readonly shows: 'record'; readonly other?: NewRun }
@@ -41,7 +41,7 @@ export async function openFailure(
   failure: Failure,
   file: string,
   options: OpenOptions,
-): Promise<Opened> {
+): Promise<OpenedFailure> {
   const { choice, execute } = options;
   const wanted = await loadIfAvailable(io, failure, file, options);
   if (wanted === undefined) return { shows: 'record' };
@@ -51,9 +51,9 @@ export async function openFailure(
   } catch (error) {
     // The test of another version may have had another kind of plan.
     const isOtherVersion = failure.lockstepVersion !== wanted.context.lockstepVersion;
-    const hasTestThrown = error instanceof UnfitPlan || error instanceof InternalError;
+    const hasTestThrown = error instanceof PlanMismatchError || error instanceof InternalError;
     if (!hasTestThrown || !isOtherVersion || choice.rerun === true) throw error;
-    io.err(said(io, "This version of the test can't repeat the stored run."));
+    io.err(localize(io, "This version of the test can't repeat the stored run."));
     return { shows: 'record' };
   }
   if (row === undefined) return { shows: 'nothing' };
@@ -76,11 +76,11 @@ async function loadIfAvailable(
     if (!(error instanceof UsageError) || choice.rerun === true) throw error;
     if (error instanceof BrokenWork && isEditing) throw error;
     if (!(error instanceof MissingTest) && isAboutOptions(failure, choice)) throw error;
-    io.err(said(io, error.message));
+    io.err(localize(io, error.message));
     // A file without events has little to show.
     const canRecord = !(error instanceof MissingTest) && awaitsRecording(failure) && choice.recorded !== true;
-    if (!canRecord || !(await hasKeptCode(failure, file))) return undefined;
-    io.err(said(io, 'This runs the code as it was when it failed.'));
+    if (!canRecord || !(await hasSavedCode(failure, file))) return undefined;
+    io.err(localize(io, 'This runs the code as it was when it failed.'));
     return loadIfAvailable(io, failure, file, { choice: { recorded: true } });
   }
 }
@@ -110,14 +110,14 @@ export function isUnrepeatable(failure: Failure, { wanted: { context, loaded }, 
 export function showOtherRun(io: Io, { row: { verdict } }: NewRun, command: string): void {
   io.out(
     verdict.status === 'pass'
-      ? said(
+      ? localize(
           io,
           "The same code and seed now give another run, which passes. That doesn't mean that the bug is gone.",
         )
-      : said(io, 'The same code and seed now give another run, which fails too: ') +
-          said(io, headline(verdict)),
+      : localize(io, 'The same code and seed now give another run, which fails too: ') +
+          localize(io, headline(verdict)),
   );
-  io.out(said(io, `To see that run: ${command} --rerun`));
+  io.out(localize(io, `To see that run: ${command} --rerun`));
 }
 
 /** Says whether a run is the one in the file. If it isn't, and nothing has changed, that is a bug in Lockstep. */
@@ -125,15 +125,15 @@ export async function compareWithRecord(io: Io, failure: Failure, { wanted, row 
   const [{ context, file }, { traceHash }] = [wanted, row];
   const remark = (text: string): void => io.out(io.colors.dim(`  ${text}`));
   if (failure.traceHash === '')
-    return remark(said(io, 'Not compared with the recording: a run that kills its process has no hash.'));
+    return remark(localize(io, 'Not compared with the recording: a run that kills its process has no hash.'));
   if (traceHash === failure.traceHash)
-    return remark(said(io, `Trace hash: ${traceHash}, the same as when it was recorded.`));
+    return remark(localize(io, `Trace hash: ${traceHash}, the same as when it was recorded.`));
   if (whatChanged(failure, context).length === 0)
     throw asInternalError(
       `${failure.test.id} with seed ${failure.seed} gave ${traceHash}, and ${failure.traceHash} when recorded`,
     );
-  remark(said(io, 'This is a new run, not the one in the file.'));
+  remark(localize(io, 'This is a new run, not the one in the file.'));
   const isOtherCode = runId({ ...context, traceHash }) !== runId({ ...failure, traceHash });
-  if (isOtherCode && (await hasKeptCode(failure, file)))
-    remark(said(io, `To see the run that failed: ${replayCommand(io, file)} --recorded`));
+  if (isOtherCode && (await hasSavedCode(failure, file)))
+    remark(localize(io, `To see the run that failed: ${replayCommand(io, file)} --recorded`));
 }

@@ -1,5 +1,11 @@
 import type { Sentence } from '@lockstep/sentences';
-import { displayWidth, fit, worded, type StateChange, type TraceEvent } from '@lockstep/test-harness/trace';
+import {
+  displayWidth,
+  fit,
+  withPhrase,
+  type StateChange,
+  type TraceEvent,
+} from '@lockstep/test-harness/trace';
 
 /** A period of time: a client's operation, or a network partition. */
 interface Span {
@@ -63,7 +69,11 @@ function operationsOf(trace: readonly TraceEvent[], states: readonly StateChange
       const answer = trace.find(
         ({ kind, parent, text }) => kind === 'observe' && parent === sequence && !text.startsWith('calls '),
       );
-      begun.set(name, { ...span, what: answer ? worded(answer.text, answer.phrase) : span.what, toUs: atUs });
+      begun.set(name, {
+        ...span,
+        what: answer ? withPhrase(answer.text, answer.phrase) : span.what,
+        toUs: atUs,
+      });
     }
   }
   return [...begun.values()];

@@ -1,5 +1,5 @@
-import { changedByLooks, jobBase, type Loaded } from '@lockstep/runs';
-import { runJob, type AskedRun, type Job, type Row } from '@lockstep/test-harness/runner';
+import { markInspectSideEffects, jobBase, type LoadedImplementation } from '@lockstep/runs';
+import { runJob, type RequestedRun, type Job, type Row } from '@lockstep/test-harness/runner';
 import { thinningFor, type Failure, type FailureContext } from '@lockstep/test-harness/trace';
 import type { Context } from '../code/failure-source.ts';
 import { UsageError } from '../terminal/exit.ts';
@@ -7,7 +7,7 @@ import { asInternalError } from '../terminal/internal-error.ts';
 import type { Window } from './listing.ts';
 
 /** A stored run has a plan that its test can't play. */
-export class UnfitPlan extends UsageError {
+export class PlanMismatchError extends UsageError {
   constructor(test: string) {
     super(
       `The plan of this run doesn't fit ${test}. It's damaged, or comes from another version of that test.`,
@@ -46,7 +46,7 @@ const EVENTS_PER_ROW = 10;
 /** Repeats the run of a failure file, with recording on. Returns `undefined` if interrupted. */
 export async function runAgain(
   failure: Failure,
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   options: RunAgainOptions = {},
 ): Promise<Row | undefined> {
   const asked = askedRun(failure);
@@ -57,13 +57,13 @@ export async function runAgain(
     : await runWithLines(asked, loaded, options, isSameCode ? failure : undefined);
   if (row === undefined || row.traceHash === failure.traceHash) return row;
   const unseen = await runOnce(asked, loaded, options, {});
-  return unseen?.traceHash === failure.traceHash ? changedByLooks(unseen) : row;
+  return unseen?.traceHash === failure.traceHash ? markInspectSideEffects(unseen) : row;
 }
 
 /** Executes one run with recording on. Returns `undefined` if interrupted. */
 export function runRecorded(
-  loaded: Loaded,
-  asked: AskedRun,
+  loaded: LoadedImplementation,
+  asked: RequestedRun,
   signal?: AbortSignal,
   options?: Omit<RunAgainOptions, 'signal'>,
 ): Promise<Row | undefined> {
@@ -72,8 +72,8 @@ export function runRecorded(
 
 /** Executes one run once a debugger has attached. Returns `undefined` if interrupted. */
 export function runDebugged(
-  loaded: Loaded,
-  asked: AskedRun,
+  loaded: LoadedImplementation,
+  asked: RequestedRun,
   debug: DebuggerStop,
   signal: AbortSignal,
 ): Promise<Row | undefined> {
@@ -82,8 +82,8 @@ export function runDebugged(
 
 /** Records a run with its source lines, unless the inserted calls change the run. */
 async function runWithLines(
-  asked: AskedRun,
-  loaded: Loaded,
+  asked: RequestedRun,
+  loaded: LoadedImplementation,
   options: RunAgainOptions,
   known?: Pick<Failure, 'traceHash' | 'events' | 'verdict'>,
 ): Promise<Row | undefined> {
@@ -111,7 +111,7 @@ async function runWithLines(
 function thinningOf(
   run: (Pick<Row, 'verdict'> & Pick<Failure, 'events'>) | undefined,
   { listing }: RunAgainOptions,
-): Partial<AskedRun> {
+): Partial<RequestedRun> {
   if (run === undefined || listing === undefined) return {};
   const { window, last = 0, node } = listing;
   const thinning = thinningFor(run.events, run.verdict, EVENTS_PER_ROW * last);
@@ -128,8 +128,8 @@ type Settings = Pick<
 
 /** Executes one run, with recording on unless the settings say otherwise. Returns `undefined` if interrupted. */
 export async function runOnce(
-  asked: AskedRun,
-  loaded: Loaded,
+  asked: RequestedRun,
+  loaded: LoadedImplementation,
   { signal }: RunAgainOptions,
   settings: Settings,
 ): Promise<Row | undefined> {
@@ -142,13 +142,13 @@ export async function runOnce(
   const isPlanUnfit =
     isPlanSuspect && (await run({ ...job, runs: [withoutPlan] })).internalError === undefined;
   if (signal?.aborted === true) return undefined;
-  if (isPlanUnfit) throw new UnfitPlan(asked.test);
+  if (isPlanUnfit) throw new PlanMismatchError(asked.test);
   if (internalError !== undefined) throw asInternalError(internalError);
   return rows[0];
 }
 
 /** Returns the run that a failure file describes. */
-export function askedRun(failure: Failure): AskedRun {
+export function askedRun(failure: Failure): RequestedRun {
   return {
     test: failure.test.id,
     seed: failure.seed,

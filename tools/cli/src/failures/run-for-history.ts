@@ -1,5 +1,5 @@
-import type { Loaded } from '@lockstep/runs';
-import type { AskedRun, Row } from '@lockstep/test-harness/runner';
+import type { LoadedImplementation } from '@lockstep/runs';
+import type { RequestedRun, Row } from '@lockstep/test-harness/runner';
 import type { Failure, HistoryQuery } from '@lockstep/test-harness/trace';
 import { runOnce, type RunAgainOptions } from './run-again.ts';
 
@@ -12,8 +12,8 @@ const HANG_BUDGET = { eventSteps: 30_000_000 };
  * @param known how the run ends, if we know that already.
  */
 export async function runForHistory(
-  loaded: Loaded,
-  asked: AskedRun,
+  loaded: LoadedImplementation,
+  asked: RequestedRun,
   historyQuery: HistoryQuery,
   options: Pick<RunAgainOptions, 'signal'>,
   known?: Pick<Failure | Row, 'traceHash' | 'verdict'>,

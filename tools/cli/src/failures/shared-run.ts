@@ -14,8 +14,8 @@ import { isTrusted } from '../code/trust.ts';
 import { bugFile } from '../labs/catalogue.ts';
 import { chooseTests, findLab, labFor, usableLabs } from '../labs/choose.ts';
 import { UsageError } from '../terminal/exit.ts';
-import { said, type Io } from '../terminal/io.ts';
-import { fileApart, type RunChoice, type WantedRun } from './wanted-run.ts';
+import { localize, type Io } from '../terminal/io.ts';
+import { uniqueFailurePath, type RunChoice, type WantedRun } from './wanted-run.ts';
 
 const FOLDER = join('.lockstep', 'shared');
 
@@ -71,14 +71,14 @@ export async function runOfShared(
     suite: await suitesOf(lab, run, choice),
     io,
   });
-  if (code.impl !== undefined) io.out(said(io, `The code of this run is in ${code.impl}.`));
+  if (code.impl !== undefined) io.out(localize(io, `The code of this run is in ${code.impl}.`));
   const [{ id, title, about } = { id: run.test, title: '', about: '' }] = chooseTests(loaded.lab, {
     pattern: run.test,
   });
   const { seed, overrides = {}, plan, traceHash } = run;
   const asked = { test: id, seed, ...(Object.keys(overrides).length === 0 ? {} : { overrides }), plan };
   const context = { ...(await failureContext(engine, loaded)), test: { id, title, about }, overrides };
-  const file = fileApart(FOLDER, { asked, context }, 'shared');
+  const file = uniqueFailurePath(FOLDER, { asked, context }, 'shared');
   const isAsShared = !isOtherCode && choice.with === undefined;
   return {
     loaded,
@@ -95,10 +95,10 @@ export async function runOfShared(
 export function compareWithShared(io: Io, { sharedHash }: WantedRun, { traceHash }: Row): void {
   if (sharedHash === undefined) return;
   if (traceHash === sharedHash)
-    return io.out(said(io, `Trace hash: ${traceHash}, the same as in the browser.`));
+    return io.out(localize(io, `Trace hash: ${traceHash}, the same as in the browser.`));
   io.err(
     io.errColors.yellow(
-      said(
+      localize(
         io,
         'This run differs from the one in the browser. The site may have another version of the tests, ' +
           'or the browser words an error differently.',

@@ -3,7 +3,7 @@ import type { LabInfo, Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { allTests } from '../labs/choose.ts';
 import { EXIT } from '../terminal/exit.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 
 /** Prints the last line of a run without a violation, and returns the exit status. A void run isn't a pass. */
 export function showPass(io: Io, lab: LabInfo, row: Row, result: 'passes.' | 'passes now.'): number {
@@ -11,8 +11,12 @@ export function showPass(io: Io, lab: LabInfo, row: Row, result: 'passes.' | 'pa
   const missed = allTests(lab)
     .filter(({ id }) => id === row.test)
     .flatMap((test) => missedSituations(test, row).filter((name) => !isAvoidable(test, name)));
-  if (missed.length === 0) io.out(io.colors.green(`✓ ${said(io, `${run}${result}`)}`));
+  if (missed.length === 0) io.out(io.colors.green(`✓ ${localize(io, `${run}${result}`)}`));
   else
-    io.out(io.colors.yellow(`? ${said(io, run)}${said(io, `void: never reached "${missed.join('", "')}"`)}`));
+    io.out(
+      io.colors.yellow(
+        `? ${localize(io, run)}${localize(io, `void: never reached "${missed.join('", "')}"`)}`,
+      ),
+    );
   return missed.length === 0 ? EXIT.ok : EXIT.failed;
 }

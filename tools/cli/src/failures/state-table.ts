@@ -5,7 +5,7 @@ import {
   withShortNames,
   type Failure,
 } from '@lockstep/test-harness/trace';
-import { rowColumns, said, type Io } from '../terminal/io.ts';
+import { rowColumns, localize, type Io } from '../terminal/io.ts';
 import { renderTable } from '../terminal/table.ts';
 
 const MAX_NODES = 7;
@@ -59,7 +59,7 @@ export function showStateTable(io: Io, failure: Failure): void {
         widthOf(cells) <= MAX_CELL && cells.slice(1).some((cell) => cell !== '' && cell !== 'unlocked'),
     );
   const first = [
-    said(io, 'At the end'),
+    localize(io, 'At the end'),
     ...nodes.map((node) => `${visibleText(node).padEnd(widthOf(nodes))}  ${statusOf(node)}`),
   ];
   const columns = [first];
@@ -91,7 +91,7 @@ function finalStates(io: Io, failure: Failure): States {
     else
       own.set(
         name,
-        visibleText(typeof text === 'string' ? withShortNames(text, failure.seed) : said(io, text)),
+        visibleText(typeof text === 'string' ? withShortNames(text, failure.seed) : localize(io, text)),
       );
   }
   return states;

@@ -6,7 +6,14 @@ import { outputFolder } from '../code/output-folder.ts';
 import type { Io } from '../terminal/io.ts';
 import { shortPath } from '../terminal/shell.ts';
 import { readSharedRun, runOfShared } from './shared-run.ts';
-import { fileApart, isTestId, runOfFile, runOfTest, type RunChoice, type WantedRun } from './wanted-run.ts';
+import {
+  uniqueFailurePath,
+  isTestId,
+  runOfFile,
+  runOfTest,
+  type RunChoice,
+  type WantedRun,
+} from './wanted-run.ts';
 
 /**
  * Loads the run that the arguments ask for. Returns `undefined` if that is the run in a failure file, because
@@ -31,6 +38,6 @@ export function withChanges(run: WantedRun, changes: Overrides): WantedRun {
   // The file goes to our own folder, wherever the original is. So its paths must start here.
   const context = { ...run.context, overrides, suites: run.loaded.suites.map(shortPath) };
   const changed = { asked: { ...run.asked, overrides }, context };
-  const file = fileApart(join(outputFolder(run.loaded), 'failures'), changed, 'what-if');
+  const file = uniqueFailurePath(join(outputFolder(run.loaded), 'failures'), changed, 'what-if');
   return { ...run, ...changed, file, isApart: true, sharedHash: undefined };
 }

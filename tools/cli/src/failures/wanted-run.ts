@@ -1,5 +1,5 @@
-import { engine, failureContext, findLayer, RUN_ID, type Loaded } from '@lockstep/runs';
-import { hasReference, type AskedRun, type LabInfo } from '@lockstep/test-harness/runner';
+import { engine, failureContext, findLayer, RUN_ID, type LoadedImplementation } from '@lockstep/runs';
+import { hasReference, type RequestedRun, type LabInfo } from '@lockstep/test-harness/runner';
 import {
   failureFileName,
   visibleText,
@@ -11,16 +11,16 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { chooseCode } from '../code/choose-code.ts';
-import { lookFor, whatChanged, whatToLoad } from '../code/failure-source.ts';
+import { resolveRecordedPath, whatChanged, whatToLoad } from '../code/failure-source.ts';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
 import { outputFolder } from '../code/output-folder.ts';
 import { loadOwnTests } from '../code/own-tests.ts';
-import { rootOf, workAround } from '../code/own-work.ts';
+import { rootOf, enclosingSolution } from '../code/own-work.ts';
 import { loadRecorded } from '../code/recorded-code.ts';
 import { chooseTests, findLab, labFor, testIds, usableLabs } from '../labs/choose.ts';
 import { COURSE_NAME } from '../labs/course-tests.ts';
 import { UsageError } from '../terminal/exit.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { isInside } from '../terminal/shell.ts';
 import { askedRun, contextOf } from './run-again.ts';
 
@@ -51,8 +51,8 @@ export class MissingTest extends UsageError {
 
 /** A run that `replay` or `view` executes. */
 export interface WantedRun {
-  readonly loaded: Loaded;
-  readonly asked: AskedRun;
+  readonly loaded: LoadedImplementation;
+  readonly asked: RequestedRun;
   readonly context: FailureContext;
   /** The path of the run's failure file, whether or not that file exists. */
   readonly file: string;
@@ -65,7 +65,7 @@ export interface WantedRun {
 }
 
 /** Returns a path in `folder` that belongs to this run alone, so that saving it never overwrites another run. */
-export function fileApart(
+export function uniqueFailurePath(
   folder: string,
   { asked, context }: Pick<WantedRun, 'asked' | 'context'>,
   kind: 'shared' | 'what-if',
@@ -102,7 +102,7 @@ export async function runOfFile(
   // Another language or a suite adds tests when it's loaded.
   const isBuiltIn = failure.dialect === undefined && failure.suites.length === 0;
   if (isBuiltIn && !testIds(lab).includes(failure.test.id)) throw new MissingTest(failure.test.id);
-  const loadCurrent = async (): Promise<Loaded> => {
+  const loadCurrent = async (): Promise<LoadedImplementation> => {
     const [chosen] = await chooseCode(labs, lab.id, codeFor(io, lab, failure, file, options), {
       code: 'ours',
     });
@@ -121,7 +121,7 @@ export async function runOfFile(
   if (!testIds(loaded.lab).includes(failure.test.id)) throw new MissingTest(failure.test.id);
   const now = await failureContext(engine, loaded);
   for (const line of whatChanged(failure, now, loaded.bundle))
-    io.err(io.errColors.yellow(visibleText(said(io, line))));
+    io.err(io.errColors.yellow(visibleText(localize(io, line))));
   return { loaded, asked: askedRun(failure), context: contextOf(failure, now), file, argument: file };
 }
 
@@ -140,13 +140,16 @@ function codeFor(
     whatToLoad({ ...failure, source }, file, testIds(lab), { ...options, ...(impl && { impl }) });
   if (options.reference === true) return { ...load({ kind: 'reference' }), reference: true };
   const { source } = failure;
-  const around = options.impl === undefined && source.kind === 'folder' ? workAround(lab) : undefined;
+  const around = options.impl === undefined && source.kind === 'folder' ? enclosingSolution(lab) : undefined;
   if (around === undefined) return load(source);
-  const named = lookFor(source.path ?? '.', file);
+  const named = resolveRecordedPath(source.path ?? '.', file);
   const isSame = named !== undefined && rootOf(named) === rootOf(around);
   if (isSame || (named !== undefined && isInside(around, resolve(file)))) return load(source);
   io.err(
-    said(io, `The failure came from ${visibleText(source.path ?? '.')}. This runs the code in ${around}.`),
+    localize(
+      io,
+      `The failure came from ${visibleText(source.path ?? '.')}. This runs the code in ${around}.`,
+    ),
   );
   return load(source, around);
 }
@@ -161,7 +164,9 @@ export async function runOfTest(io: Io, pattern: string, options: RunChoice): Pr
   const own =
     impl === undefined || options.suite !== undefined
       ? undefined
-      : await loadOwnTests(lab, impl, { pattern, trust: options.trust }, (text) => io.err(said(io, text)));
+      : await loadOwnTests(lab, impl, { pattern, trust: options.trust }, (text) =>
+          io.err(localize(io, text)),
+        );
   // In the process of one of the lab's tests, these files could change its verdict.
   const [wanted] = own ? chooseTests({ ...lab, parts: [...lab.parts, own.part] }, { pattern }) : [];
   const isOwn = own?.part.tests.some((one) => one.id === wanted?.id) === true;

@@ -1,14 +1,14 @@
 import { writeWhole } from '@lockstep/files';
-import { toJson, type Loaded } from '@lockstep/runs';
+import { toJson, type LoadedImplementation } from '@lockstep/runs';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { rmSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { remember } from '../code/known-failures.ts';
 import { outputFolder } from '../code/output-folder.ts';
-import { keepCode } from '../code/recorded-code.ts';
+import { saveFailedCode } from '../code/recorded-code.ts';
 import { inLanguage } from '../language/page-language.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { viewCommands } from './failure-view.ts';
 
 /** A failure and the file that it was written to. */
@@ -30,9 +30,9 @@ export interface WriteOptions {
 }
 
 /** Writes a failure's file and its code, without making it a known failure. */
-export function writeApart(file: string, failure: Failure, loaded: Loaded): void {
+export function writeUntrackedFailure(file: string, failure: Failure, loaded: LoadedImplementation): void {
   writeWhole(resolve(file), toJson(failure));
-  keepCode(dirname(file), loaded);
+  saveFailedCode(dirname(file), loaded);
 }
 
 /**
@@ -41,7 +41,7 @@ export function writeApart(file: string, failure: Failure, loaded: Loaded): void
 export async function writeFailures(
   io: Io,
   failures: readonly Failure[],
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   { hasPages = true, keepsFiles = false, isRare }: WriteOptions = {},
 ): Promise<WrittenFailure[]> {
   const folder = join(outputFolder(loaded), 'failures');
@@ -51,7 +51,7 @@ export async function writeFailures(
     const file = join(folder, failureFileName(failure.test.id, failure.seed));
     try {
       if (!keepsFiles) writeWhole(resolve(file), toJson(failure));
-      if (written.length === 0) keepCode(folder, loaded);
+      if (written.length === 0) saveFailedCode(folder, loaded);
       if (isRare?.(failure.test.id) !== false) remember(loaded, failure);
       const page = file.replace(/json$/, 'html');
       if (!hasPages) {
@@ -69,7 +69,8 @@ export async function writeFailures(
       );
       written.push({ failure, file, page });
     } catch (error) {
-      if (!hasWarned) io.err(said(io, `Can't write failure files to ${folder}: ${(error as Error).message}`));
+      if (!hasWarned)
+        io.err(localize(io, `Can't write failure files to ${folder}: ${(error as Error).message}`));
       hasWarned = true;
       written.push({ failure });
     }

@@ -1,5 +1,5 @@
 import {
-  BadGrading,
+  GradingError,
   findAssignment,
   forAssignment,
   makeGrading,
@@ -9,7 +9,7 @@ import {
   type ReadConfig,
 } from '@lockstep/grader';
 import type { Catalogue } from '@lockstep/grader/terms';
-import { squeeze } from '@lockstep/runs';
+import { compactName } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -21,15 +21,15 @@ import { GRADER_SEEDS } from '../terminal/options.ts';
 import type { Publication } from './course-terms.ts';
 import { cataloguesIn, chooseCatalogues, gradedResults } from './published.ts';
 
-/** Narrows the settings to the named assignment. Throws `BadGrading` if they need a name, or lack this one. */
+/** Narrows the settings to the named assignment. Throws `GradingError` if they need a name, or lack this one. */
 export function chooseAssignment(read: ReadConfig, name: string | undefined): ReadConfig {
   const { assignments = [] } = read;
   const names = assignments.map((one) => one.name);
   if (name === undefined && names.length === 0) return read;
-  if (name === undefined) throw new BadGrading(`Add --assignment with one of these: ${names.join(', ')}.`);
+  if (name === undefined) throw new GradingError(`Add --assignment with one of these: ${names.join(', ')}.`);
   const assignment = findAssignment(assignments, name);
   if (assignment !== undefined) return forAssignment(read, assignment);
-  throw new BadGrading(`The settings of --config have no assignment "${name}". ${suggest(name, names)}`);
+  throw new GradingError(`The settings of --config have no assignment "${name}". ${suggest(name, names)}`);
 }
 
 /** A later week's code also passes an earlier week's tests, so only its folder's name reveals the mistake. */
@@ -43,7 +43,7 @@ export function doubtsOnFolders(
     const holdsOthers = assignments.some((one) => one !== assignment && existsSync(join(path, one.name)));
     if (holdsOthers && existsSync(inner)) return `${path} has a folder for each assignment. Grade ${inner}.`;
     const named = assignments.filter(
-      ({ name }) => squeeze(name) === squeeze(basename(resolve(path), '.zip')),
+      ({ name }) => compactName(name) === compactName(basename(resolve(path), '.zip')),
     );
     const [other] = named;
     if (other === undefined || named.includes(assignment)) return [];
@@ -54,11 +54,11 @@ export function doubtsOnFolders(
   });
 }
 
-/** Students have no `grading.yaml`, but their edition knows the released assignments. Throws `BadGrading`. */
+/** Students have no `grading.yaml`, but their edition knows the released assignments. Throws `GradingError`. */
 export function settingsOfCourse(labs: readonly LabInfo[], name: string): ReadConfig {
   const lab = labOfAssignment(labs, name);
   if (lab === undefined)
-    throw new BadGrading(`There is no assignment "${name}". Check its name, or add --config.`);
+    throw new GradingError(`There is no assignment "${name}". Check its name, or add --config.`);
   // A part that only Go has counts only if the settings name its tests.
   const { points = {} } = lab.course ?? {};
   const own = lab.parts.length === 0 ? { tests: Object.keys(points), points } : {};
@@ -104,7 +104,7 @@ export function planWithoutClass(
 
 /**
  * Checks the labs, parts and tests of all assignments, so that a mistake doesn't wait for its week.
- * Throws `BadGrading`. If the settings are narrowed to one assignment, returns the others' mistakes as warnings.
+ * Throws `GradingError`. If the settings are narrowed to one assignment, returns the others' mistakes as warnings.
  */
 export async function checkAssignments(
   read: ReadConfig,
@@ -114,7 +114,7 @@ export async function checkAssignments(
   const notes: string[] = [];
   for (const assignment of read.assignments ?? [])
     await checkAssignment(read, assignment, labs, published).catch((error: unknown) => {
-      if (!(error instanceof BadGrading) || (read.assignment ?? assignment) === assignment) throw error;
+      if (!(error instanceof GradingError) || (read.assignment ?? assignment) === assignment) throw error;
       notes.push(`Fix this before you grade ${assignment.name}: ${error.message}`);
     });
   return notes;
@@ -129,7 +129,7 @@ async function checkAssignment(
   const ids = labs.map(({ id }) => id);
   const { assignments = [], locate, folder } = read;
   const { name, lab, config } = assignment;
-  const mistake = (text: string): Error => new BadGrading(locate?.(['assignments', name], text) ?? text);
+  const mistake = (text: string): Error => new GradingError(locate?.(['assignments', name], text) ?? text);
   if (brokenLabs.has(lab)) return;
   if (!ids.includes(lab)) throw mistake(`There is no lab "${lab}". ${suggest(lab, ids)}`);
   const isWholeLab = name.toLowerCase() === lab && assignments.filter((one) => one.lab === lab).length === 1;

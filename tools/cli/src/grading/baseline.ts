@@ -1,6 +1,6 @@
 /* Collects the code that a class is compared with, and the code that it was given. */
 import {
-  BadGrading,
+  GradingError,
   findSubmissions,
   ownCode,
   type Baseline,
@@ -18,7 +18,7 @@ import { brokenLabs } from '../labs/broken-labs.ts';
 
 type Files = KnownCode['files'];
 
-/** Reads a lab's baseline. Throws `BadGrading` or `NothingToGrade` if a folder in the settings is wrong. */
+/** Reads a lab's baseline. Throws `GradingError` or `NothingToGrade` if a folder in the settings is wrong. */
 export async function baselineOf(
   lab: LabInfo,
   labs: readonly LabInfo[],
@@ -27,7 +27,7 @@ export async function baselineOf(
   const { course, with: others = [], ignore = [] } = read.config.similarity ?? {};
   const find = (path: string): string => {
     const folder = resolve(read.folder, path);
-    if (!existsSync(folder)) throw new BadGrading(`similarity: there is no folder ${path}.`);
+    if (!existsSync(folder)) throw new GradingError(`similarity: there is no folder ${path}.`);
     return folder;
   };
   const known = await ourCode(lab, labs);
@@ -112,7 +112,7 @@ function stockGiven({ folder }: LabInfo): Files[] {
 /** A later lab may start from an earlier one, so the released solutions of all labs count. */
 function courseGiven(course: string, lab: LabInfo, labs: readonly LabInfo[]): Files[] {
   if (!existsSync(join(course, 'labs')))
-    throw new BadGrading(`similarity: ${course} isn't a course created by "lockstep course".`);
+    throw new GradingError(`similarity: ${course} isn't a course created by "lockstep course".`);
   const sources = Object.entries(releasedIn(course)).flatMap(([id, part]) =>
     labs.flatMap((one) => (one.id === id ? sourcesUpTo(one, part) : [])),
   );
@@ -166,7 +166,7 @@ function codeIn(folder: string): Files {
 
 async function sourcesIn(path: string): Promise<Files> {
   const read = await engine.readSubmission({ name: basename(path), path });
-  if (!read.ok) throw new BadGrading(`similarity: can't read ${path}. ${read.message}`);
+  if (!read.ok) throw new GradingError(`similarity: can't read ${path}. ${read.message}`);
   return new Map(read.sources.files.entries().filter(([file]) => isCode(file)));
 }
 

@@ -15,14 +15,14 @@ import {
   ResultsFolder,
 } from '@lockstep/grader';
 import type { Choice } from '@lockstep/grader/terms';
-import { engine, ReferenceShelf, testsOf } from '@lockstep/runs';
+import { engine, ReferenceCache, testsOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { dirname, resolve } from 'node:path';
 import { notesOnChecks } from '../code/hidden-checks.ts';
 import { brokenLabs } from '../labs/broken-labs.ts';
 import { suggest } from '../terminal/nearest.ts';
 import { doubtsOnFolders } from './assignments.ts';
-import { doubtsOnPublished, notesOnNoRecord, type Told } from './differences.ts';
+import { doubtsOnPublished, notesOnNoRecord, type TermsSources } from './differences.ts';
 import { refuseDoubts } from './doubts.ts';
 import { readLock } from './lock-file.ts';
 import type { GradeOptions } from './prepare.ts';
@@ -30,7 +30,7 @@ import { hadRecord } from './published.ts';
 import { doubtsOnRegrade } from './regrade-changes.ts';
 
 /** A grading that is planned, and what it was planned from. */
-export interface Planned extends Pick<Told, 'read' | 'published'> {
+export interface PlannedGrading extends Pick<TermsSources, 'read' | 'published'> {
   readonly paths: readonly string[];
   readonly options: GradeOptions;
   readonly folder: ResultsFolder;
@@ -44,7 +44,7 @@ export interface Planned extends Pick<Told, 'read' | 'published'> {
 }
 
 /** Throws a usage error that names every doubt. Otherwise, returns the notes to print. */
-export async function checkClass(planned: Planned): Promise<string[]> {
+export async function checkClass(planned: PlannedGrading): Promise<string[]> {
   const { paths, options, folder, read, labs, list, choices, grading, isSeen } = planned;
   const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
   const matched = matchClass(list.submissions, grading.roster);
@@ -92,7 +92,7 @@ export async function checkClass(planned: Planned): Promise<string[]> {
 }
 
 /** True if the course was created or updated after the folder was graded. That confirms its terms. */
-function isCourseNewer({ options: { config }, published, folder }: Planned): boolean {
+function isCourseNewer({ options: { config }, published, folder }: PlannedGrading): boolean {
   if (config === undefined || published === undefined) return false;
   const { hasCourse, revision = 0 } = folder.times?.settings ?? {};
   const lock = readLock(config);
@@ -105,7 +105,7 @@ function toldOf({
   read,
   published,
   folder,
-}: Planned): Told | undefined {
+}: PlannedGrading): TermsSources | undefined {
   if (file === undefined) return undefined;
   const hasOptions = suite !== undefined || below === 'own';
   return { read, published, file, hasOptions, hadRecord: hadRecord(read, folder) };
@@ -137,7 +137,7 @@ function doubtsOnLabs(config: ReadConfig['config'], labs: readonly LabInfo[]): s
 
 /** A hidden test that passes without checking gives its points to everyone. */
 async function doubtsOnHiddenChecks(labs: readonly LabInfo[], { plans }: Grading): Promise<string[]> {
-  const references = new ReferenceShelf(engine, labs);
+  const references = new ReferenceCache(engine, labs);
   const doubts: string[] = [];
   for (const { lab, hidden, suites, awarded = [] } of plans) {
     const tests = testsOf(lab).flatMap(({ id }) => (hidden.has(id) && !awarded.includes(id) ? id : []));

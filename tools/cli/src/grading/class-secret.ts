@@ -4,7 +4,7 @@
  */
 import { closeToOthers, writeWhole } from '@lockstep/files';
 import {
-  BadGrading,
+  GradingError,
   readSecret,
   resultsIn,
   type ReadConfig,
@@ -47,7 +47,7 @@ export interface ClassSecret {
 
 const PUBLIC_SEEDS: ClassSecret = { text: undefined, keep: () => undefined };
 
-/** Chooses a grading's secret. Throws `BadGrading` if the class has a secret that this grader lacks. */
+/** Chooses a grading's secret. Throws `GradingError` if the class has a secret that this grader lacks. */
 export function chooseSecret(question: SecretQuestion): ClassSecret {
   const { read, config, earlier, kind } = question;
   if (read.config.secret !== undefined) return namedSecret(question);
@@ -67,7 +67,7 @@ export function chooseSecret(question: SecretQuestion): ClassSecret {
   return { text, keep };
 }
 
-/** Returns the file of the term's generated secret, and creates it if the term has none. Throws `BadGrading`. */
+/** Returns the file of the term's generated secret, and creates it if the term has none. Throws `GradingError`. */
 export function termSecretFile(config: string, read?: ReadConfig): string {
   const home = join(dirname(resolve(config)), SECRETS);
   const stored = new Map(secretsIn(home));
@@ -89,7 +89,7 @@ function namedSecret({
   const text = readSecret(secret, folder, process.env);
   const graded = earlier === out.results ? earlier?.secretCheck : undefined;
   if (graded !== undefined && graded !== (text && secretCheck(text)) && !isFresh)
-    throw new BadGrading(
+    throw new GradingError(
       `The results in ${shortPath(out.path)} were graded with another course secret. Get that secret from whoever ` +
         'graded them. To give the whole class new seeds, which can change points, add --fresh.',
     );
@@ -99,8 +99,8 @@ function namedSecret({
   return { text, keep };
 }
 
-function missingSecret(home: string): BadGrading {
-  return new BadGrading(
+function missingSecret(home: string): GradingError {
+  return new GradingError(
     `This class was graded with a secret that isn't in ${shortPath(home)}. Copy that folder from whoever graded ` +
       'first, or use their settings if those name a "secret". If the secret is lost, name a new one in the ' +
       'settings and add --fresh, which can change points.',
@@ -134,7 +134,7 @@ function store(home: string, text: string): string {
     if (!existsSync(file)) writeWhole(file, `${text}\n`, { isPrivate: true });
     closeToOthers(home);
   } catch (error) {
-    throw new BadGrading(
+    throw new GradingError(
       `The class's secret can't be kept in ${shortPath(home)}. Make its folder writable, or name a "secret" in ` +
         `the settings. The error was: ${(error as Error).message}`,
     );

@@ -37,7 +37,7 @@ export interface GradedLab {
 }
 
 /** What a grading is compared with, and where its settings come from. */
-export interface Told {
+export interface TermsSources {
   readonly published: readonly Publication[] | undefined;
   readonly read: ReadConfig;
   /** The file of settings. */
@@ -49,7 +49,7 @@ export interface Told {
 }
 
 /** Describes how a grading's terms differ from what students were told, and the step that settles it. */
-export function doubtsOnPublished(labs: readonly GradedLab[], told: Told): string[] {
+export function doubtsOnPublished(labs: readonly GradedLab[], told: TermsSources): string[] {
   const { published, read, file } = told;
   if (published === undefined) return told.hadRecord ? [doubtOnLostRecord(file)] : [];
   const assignment = read.assignment?.name;
@@ -70,7 +70,7 @@ export function doubtsOnPublished(labs: readonly GradedLab[], told: Told): strin
 }
 
 /** A class without a course is graded by its settings alone. This says whose tests it gets. */
-export function notesOnNoRecord(labs: readonly GradedLab[], { published, read }: Told): string[] {
+export function notesOnNoRecord(labs: readonly GradedLab[], { published, read }: TermsSources): string[] {
   if (published !== undefined) return [];
   return labs
     .filter((graded) => !isSettled(graded))
@@ -91,7 +91,12 @@ function doubtOnLostRecord(file: string): string {
   );
 }
 
-function doubtsOnDifferences(name: string, published: Publication, graded: GradedLab, told: Told): string[] {
+function doubtsOnDifferences(
+  name: string,
+  published: Publication,
+  graded: GradedLab,
+  told: TermsSources,
+): string[] {
   const lines = linesOf(compareTerms(published, graded.terms));
   if (lines.length === 0) return [];
   return [
@@ -101,7 +106,12 @@ function doubtsOnDifferences(name: string, published: Publication, graded: Grade
   ];
 }
 
-function adviceOn(name: string, published: Publication, { terms, reason }: GradedLab, told: Told): string {
+function adviceOn(
+  name: string,
+  published: Publication,
+  { terms, reason }: GradedLab,
+  told: TermsSources,
+): string {
   const [ours, theirs] = [terms.catalogue.version, published.catalogue.version];
   if (reason === 'graded' && ours !== theirs)
     return (
@@ -115,7 +125,7 @@ function adviceOn(name: string, published: Publication, { terms, reason }: Grade
 }
 
 /** Settings that lack a released assignment are probably an old copy. */
-function doubtOnWithdrawn({ published = [], read: { assignments }, file }: Told): string[] {
+function doubtOnWithdrawn({ published = [], read: { assignments }, file }: TermsSources): string[] {
   if (assignments === undefined) return [];
   const names = published.flatMap(({ assignment }) => assignment ?? []);
   const withdrawn = names.filter((name) => findAssignment(assignments, name)?.isReleased !== true);

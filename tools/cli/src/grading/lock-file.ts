@@ -1,6 +1,6 @@
 /* The record of what students were told. `lockstep course` keeps it beside the settings, for the grader. */
-import { PastLimit, writeWhole } from '@lockstep/files';
-import { BadGrading, type ReadConfig } from '@lockstep/grader';
+import { SizeLimitError, writeWhole } from '@lockstep/files';
+import { GradingError, type ReadConfig } from '@lockstep/grader';
 import { readJson, toJson } from '@lockstep/runs';
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -39,15 +39,15 @@ export function writeLock(config: string, lock: Lock): void {
   writeWhole(lockFileOf(config), toJson({ version: VERSION, ...lock }));
 }
 
-/** Reads the lock file, if there is one. Throws `BadGrading` or {@link PastLimit}. */
+/** Reads the lock file, if there is one. Throws `GradingError` or {@link SizeLimitError}. */
 export function readLock(config: string): Lock | undefined {
   const file = lockFileOf(config);
   if (!existsSync(file)) return undefined;
   try {
     return lockSchema.parse(upgradeLock(readJson(file, LOCK_LIMIT)));
   } catch (error) {
-    if (error instanceof PastLimit) throw error;
-    throw new BadGrading(
+    if (error instanceof SizeLimitError) throw error;
+    throw new GradingError(
       `${file} is damaged. To write it again, run "lockstep course" with --update and --config.`,
     );
   }

@@ -1,6 +1,6 @@
 /* Finds out whether grading again would change a folder's results, without running anything. */
 import {
-  BadGrading,
+  GradingError,
   checkTermDays,
   doubtsOnUnnamedLists,
   findAssignment,
@@ -37,7 +37,7 @@ import { findPublished } from './lock-file.ts';
 import { findSettings } from './migrations/find-settings.ts';
 import { upgradeDigests } from './migrations/namesake-digests.ts';
 import { noteOnUnrecordedLists } from './migrations/unrecorded-lists.ts';
-import { belowFor, labsAsGraded } from './own-layers.ts';
+import { submittedLayersFor, labsAsGraded } from './own-layers.ts';
 import { settingsNaming } from './settings-naming.ts';
 import { hadRecord } from './published.ts';
 
@@ -62,7 +62,7 @@ interface Findings {
 export async function refuseOutdated(folder: ResultsFolder): Promise<string[]> {
   const { results } = folder;
   if (existsSync(folder.unfinished.path))
-    throw new BadGrading(
+    throw new GradingError(
       `A grading in ${shortPath(folder.path)} hasn't finished. Wait for it, or run its command again.`,
     );
   const earlier = (results?.termLateDays?.earlier ?? []).map((path) => resolve(folder.path, path));
@@ -102,7 +102,7 @@ async function checkFolder(folder: ResultsFolder, isEarlier: boolean): Promise<F
     const ofLists = doubtsOnUnnamedLists(read, 'export');
     return { doubts: [...ofCourse, ...ofLists, ...doubtOnTrial(folder, read), ...now.doubts], notes };
   } catch (error) {
-    if (!(error instanceof BadGrading || error instanceof UsageError)) throw error;
+    if (!(error instanceof GradingError || error instanceof UsageError)) throw error;
     return { doubts: [`Can't check whether ${where} is up to date: ${error.message}`] };
   }
 }
@@ -132,7 +132,7 @@ function narrowed(read: ReadConfig, { folder, results }: Graded): ReadConfig {
   const name = results.assignment ?? results.labs.map(({ id }) => id).join(', ');
   const own = assignments.find((one) => one.results === folder.origin) ?? findAssignment(assignments, name);
   if (own === undefined)
-    throw new BadGrading(
+    throw new GradingError(
       `The settings have no assignment "${name}". If you renamed it, name its folder under its "results". ` +
         'Otherwise, add --as-graded.',
     );
@@ -150,7 +150,7 @@ async function planAgain({ folder, results }: Graded, read: ReadConfig): Promise
     read: withoutTerm(read),
     seeds: results.seeds,
     suites: Object.fromEntries(Object.entries(suites).map(([lab, paths]) => [lab, absolute(paths)])),
-    below: belowFor(labs, below),
+    below: submittedLayersFor(labs, below),
     before: results,
     out: folder.path,
     withSuites: loadSuites,

@@ -47,7 +47,7 @@ export function labsAsGraded(
 }
 
 /** A students' edition may lack a layer's reference. If that layer is graded too, it comes from the submission. */
-export function belowFor(
+export function submittedLayersFor(
   graded: readonly LabInfo[],
   asked: 'reference' | 'own' = 'reference',
 ): 'reference' | 'own' {

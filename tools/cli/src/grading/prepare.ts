@@ -1,9 +1,9 @@
 import {
-  classBefore,
+  previousClassResults,
   doubtsOnLostResults,
   findAssignment,
   findSubmissions,
-  gradedAgain,
+  resultsToUpdate,
   makeGrading,
   NO_CONFIG,
   readGradingConfig,
@@ -36,7 +36,7 @@ import { chooseSecret, type ClassSecret } from './class-secret.ts';
 import { checkClass } from './check-class.ts';
 import { refuseDoubts } from './doubts.ts';
 import { findPublished, readLock } from './lock-file.ts';
-import { belowFor, labsAsGraded } from './own-layers.ts';
+import { submittedLayersFor, labsAsGraded } from './own-layers.ts';
 import { cataloguesIn, chooseCatalogues, gradedResults } from './published.ts';
 
 /** The options of `lockstep grade`. */
@@ -67,7 +67,7 @@ export interface GradeOptions {
 }
 
 /** A class that is ready to be graded. */
-export interface Prepared {
+export interface PreparedClass {
   readonly read: ReadConfig;
   readonly list: ClassList;
   readonly grading: Grading;
@@ -80,7 +80,7 @@ export async function prepareGrading(
   all: readonly LabInfo[],
   folder: ResultsFolder,
   options: GradeOptions,
-): Promise<Prepared> {
+): Promise<PreparedClass> {
   const given = settingsFor(folder, all, options);
   const published = options.config === undefined ? undefined : await findPublished(options.config, given);
   // A students' edition lacks the tests that aren't released.
@@ -94,10 +94,10 @@ export async function prepareGrading(
     labs,
     ids?.map((id) => findLab(labs, id)),
   );
-  const before = gradedAgain(folder, list.submissions, options.student);
+  const before = resultsToUpdate(folder, list.submissions, options.student);
   const graded = ids === undefined ? withLabsOf(before, list, labs) : list;
   const read = withCourseScoring(given, graded.labs);
-  const earlier = before ?? classBefore(folder, list.submissions) ?? gradedResults(read.assignment);
+  const earlier = before ?? previousClassResults(folder, list.submissions) ?? gradedResults(read.assignment);
   const choices = chooseCatalogues(graded.labs, { read, published, results: earlier }, 'grading');
   const suites = suitesOf(options.suite ?? [], graded.labs);
   const secret = secretFor(read, list, folder, earlier, options);
@@ -108,7 +108,7 @@ export async function prepareGrading(
     untilDecided: options.untilDecided ?? (before && before.untilDecided === true),
     hardestFirst: options.hardestFirst === undefined ? undefined : earlierResults(options.hardestFirst),
     suites,
-    below: belowFor(graded.labs, options.below),
+    below: submittedLayersFor(graded.labs, options.below),
     secret: secret.text,
     before: earlier,
     catalogues: cataloguesIn(choices),

@@ -38,7 +38,7 @@ export function hadRecord({ assignments = [] }: ReadConfig, folder: ResultsFolde
   return [folder, ...others].some(({ times }) => times?.settings?.hasCourse === true);
 }
 
-/** Chooses the catalogue of each lab. Throws `BadGrading`. */
+/** Chooses the catalogue of each lab. Throws `GradingError`. */
 export function chooseCatalogues(
   labs: readonly LabInfo[],
   sources: Sources,

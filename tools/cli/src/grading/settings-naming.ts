@@ -1,4 +1,4 @@
-import { BadGrading, readGradingConfig } from '@lockstep/grader';
+import { GradingError, readGradingConfig } from '@lockstep/grader';
 import { filesIn, foldersOf } from '@lockstep/grader/terms';
 import { join } from 'node:path';
 
@@ -7,7 +7,7 @@ export function namesResults(file: string, results: string): boolean {
   try {
     return foldersOf(readGradingConfig(file)).includes(results);
   } catch (error) {
-    if (error instanceof BadGrading) return false;
+    if (error instanceof GradingError) return false;
     throw error;
   }
 }

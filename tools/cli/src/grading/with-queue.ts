@@ -1,34 +1,34 @@
 import type { FolderOptions } from '@lockstep/grader';
 import { engine, type Engine } from '@lockstep/runs';
 import { cacheFolderHere, hasWildcard } from '@lockstep/test-harness/programs';
-import { bubblewrapRefusal, osWalls, type LabInfo } from '@lockstep/test-harness/runner';
+import { bubblewrapRefusal, sandboxLayers, type LabInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';
 import { defaultJobs } from '../terminal/options.ts';
 import { withPassword, type QueueOptions } from '../terminal/queue-options.ts';
 
 /** The engine that executes the runs, how many submissions it takes at once, and a signal if it can fail. */
-export type RunsWhere = readonly [
+export type GradingBackend = readonly [
   engine: Engine,
   pace: Pick<FolderOptions, 'jobs' | 'cores' | 'watchJobs' | 'walls' | 'signal'>,
 ];
 
 /** The options that choose between grading locally and using a queue. */
-export interface Where extends QueueOptions {
+export interface BackendOptions extends QueueOptions {
   readonly jobs?: number;
 }
 
 /** Calls `grade` with the local engine, or with one that sends the runs to a queue. */
-export async function withRunsWhere<T>(
-  where: Where,
+export async function withGradingBackend<T>(
+  where: BackendOptions,
   labs: readonly LabInfo[],
   onNote: (sentence: string) => void,
-  grade: (...where: RunsWhere) => Promise<T>,
+  grade: (...where: GradingBackend) => Promise<T>,
 ): Promise<T> {
   const { queue, jobs } = where;
   if (queue === undefined) {
     refuseWildcardCache();
     const here = jobs ?? defaultJobs();
-    return grade(engine, { jobs: here, cores: Math.min(here, defaultJobs()), walls: osWalls });
+    return grade(engine, { jobs: here, cores: Math.min(here, defaultJobs()), walls: sandboxLayers });
   }
   // The Redis client is large, so load it only when it's needed.
   const { queuedEngine } = await import('@lockstep/queue');
@@ -70,7 +70,7 @@ export async function withQueueErrors<T>(work: () => Promise<T>): Promise<T> {
 
 /** Lists the sandbox layers that this machine's operating system provides, and says why `bwrap` isn't among them. */
 export function describeSandbox(
-  walls: readonly string[] = osWalls(),
+  walls: readonly string[] = sandboxLayers(),
   refusal: string | undefined = bubblewrapRefusal(),
 ): string[] {
   const layers = `operating system sandbox: ${walls.length === 0 ? 'none on this machine' : walls.join(', ')}`;

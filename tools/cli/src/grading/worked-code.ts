@@ -1,6 +1,6 @@
 import type { LabPlan } from '@lockstep/grader';
 import type { WorkedCode } from '@lockstep/grader/run/seed-check';
-import { inDialect, otherLanguage, testsOf, type Engine } from '@lockstep/runs';
+import { adaptLabToDialect, otherLanguage, testsOf, type Engine } from '@lockstep/runs';
 import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { REPO_ROOT, type BuildOutcome, type Bundle } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
@@ -27,7 +27,7 @@ async function buildExample(engine: Engine, plan: LabPlan): Promise<WorkedCode> 
   if (!read.ok) throw new Error(`The example in Go can't be read: ${read.message}`);
   const dialect = language.recognize(plan.lab, read.sources, plan.lab.dialect?.edition);
   if (typeof dialect === 'string') throw new Error(`The example in Go can't be used: ${dialect}`);
-  const lab = inDialect(plan.lab, language, dialect, (id) => plan.hidden.has(id));
+  const lab = adaptLabToDialect(plan.lab, language, dialect, (id) => plan.hidden.has(id));
   const tests = [...testsOf(lab), ...(lab.searched ?? [])].map(({ id }) => id);
   return {
     lab,

@@ -16,9 +16,9 @@ import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { writeOutput } from '../system/write-output.ts';
 import { EXIT, UsageError } from '../terminal/exit.ts';
-import { said, type Io } from '../terminal/io.ts';
-import { demandEvidence, gapsIn } from './coverage.ts';
-import { readHistory, type ReadOptions, type Recorded } from './read-history.ts';
+import { localize, type Io } from '../terminal/io.ts';
+import { requireEvidence, gapsIn } from './coverage.ts';
+import { readHistory, type ReadOptions, type RecordedHistory } from './read-history.ts';
 
 /** The format version of `lockstep check --json`. */
 export const CHECK_VERSION = 'lockstep-check/1';
@@ -48,8 +48,8 @@ export async function checkHistory(io: Io, file: string, options: CheckOptions):
   const { reader, history } = recorded;
   const model = withInitial(recorded.model, options.initial);
   const skipped = reader.skippedFields.map((name) => JSON.stringify(name)).join(', ');
-  if (skipped !== '') io.err(visibleText(said(io, `${file}: skipped unknown fields: ${skipped}`)));
-  demandEvidence(file, recorded);
+  if (skipped !== '') io.err(visibleText(localize(io, `${file}: skipped unknown fields: ${skipped}`)));
+  requireEvidence(file, recorded);
   const began = performance.now();
   const time =
     options.limitMs === undefined ? {} : { now: () => performance.now(), deadline: began + options.limitMs };
@@ -66,7 +66,7 @@ export async function checkHistory(io: Io, file: string, options: CheckOptions):
   if (options.json === true) io.out(JSON.stringify(describe(found), null, 2));
   else show(io, found, options);
   if (verdict.verdict === 'linearizable')
-    for (const gap of gapsIn(recorded)) (options.json === true ? io.err : io.out)(said(io, gap));
+    for (const gap of gapsIn(recorded)) (options.json === true ? io.err : io.out)(localize(io, gap));
   return STATUS[verdict.verdict];
 }
 
@@ -96,7 +96,7 @@ function isRegister(model: SomeModel): model is SomeModel & typeof register {
 }
 
 /** The picture shows the file's original times, rounded to numbers. */
-function withShownTimes(reader: Recorded['reader'], operation: History[number]): History[number] {
+function withShownTimes(reader: RecordedHistory['reader'], operation: History[number]): History[number] {
   const { call, ret } = operation;
   return {
     ...operation,
@@ -116,7 +116,7 @@ function draw(
   writeOutput(html, renderPicture(model, history, { title: basename(file), verdict, explanation }));
 }
 
-interface Found extends Recorded {
+interface Found extends RecordedHistory {
   readonly file: string;
   readonly verdict: Verdict;
   readonly explanation: Explanation | undefined;
@@ -174,24 +174,29 @@ function show(io: Io, found: Found, options: CheckOptions): void {
   const { bold, green, red, yellow, dim } = io.colors;
   const paint = { linearizable: green, violated: red, unknown: yellow }[verdict.verdict];
   const [operations, took] = [history.length, milliseconds.toFixed(1)];
-  const size = said(io, `${operations} operations, model ${model.name}, checked in ${took} ms`);
+  const size = localize(io, `${operations} operations, model ${model.name}, checked in ${took} ms`);
   io.out(`${bold(paint(verdict.verdict))}  ${file}: ${size}`);
   if (verdict.verdict === 'unknown') {
     const limit = verdict.reached === 'configurations' ? 'memory' : verdict.reached;
-    io.out(said(io, `The check hit its ${limit} limit after ${verdict.steps} steps. This is not a pass.`));
+    io.out(
+      localize(io, `The check hit its ${limit} limit after ${verdict.steps} steps. This is not a pass.`),
+    );
   }
   if (verdict.verdict === 'violated' && explanation === undefined)
     io.out(
-      said(io, `The operations on ${visibleText(JSON.stringify(verdict.partition))} are not linearizable.`),
+      localize(
+        io,
+        `The operations on ${visibleText(JSON.stringify(verdict.partition))} are not linearizable.`,
+      ),
     );
   if (explanation !== undefined) {
-    io.out(visibleText(said(io, explanation.phrase)));
+    io.out(visibleText(localize(io, explanation.phrase)));
     const { failing, missed } = explanation;
     const cited = missed === undefined ? explanation.culprits : [failing, missed];
     if (cited.length > MAX_LISTED)
       io.out(
         dim(
-          `  ${said(io, `Showing the last ${MAX_LISTED} of ${cited.length} operations. --json lists all.`)}`,
+          `  ${localize(io, `Showing the last ${MAX_LISTED} of ${cited.length} operations. --json lists all.`)}`,
         ),
       );
     for (const index of cited.slice(-MAX_LISTED)) {
@@ -203,12 +208,12 @@ function show(io: Io, found: Found, options: CheckOptions): void {
       io.out(`  ${visibleText(describeOperation(model, operation))}  ${dim(who)}`);
     }
     if (missed === undefined && !isMinimal(explanation))
-      io.out(dim(said(io, 'The search hit a limit, so some of these operations may be unnecessary.')));
-    for (const hint of hintsFor(found, explanation, options)) io.out(dim(said(io, hint)));
-    io.out(said(io, describePrefix(explanation, history.length)));
+      io.out(dim(localize(io, 'The search hit a limit, so some of these operations may be unnecessary.')));
+    for (const hint of hintsFor(found, explanation, options)) io.out(dim(localize(io, hint)));
+    io.out(localize(io, describePrefix(explanation, history.length)));
   }
   const picture = pictureFor(options, verdict);
-  if (picture !== undefined) io.out(said(io, `Picture: ${picture}`));
+  if (picture !== undefined) io.out(localize(io, `Picture: ${picture}`));
 }
 
 function describePrefix({ prefixLength, isEarliest }: Explanation, operations: number): string {

@@ -1,7 +1,7 @@
 /* Tells how much of a history could have contradicted the model. */
 import { mutex, type Operation, type SomeModel } from '@lockstep/linearizability';
 import { UsageError } from '../terminal/exit.ts';
-import type { Recorded } from './read-history.ts';
+import type { RecordedHistory } from './read-history.ts';
 
 /** A write fits any state, and so does an operation that never returned. A mutex has no results, but it blocks. */
 function canFail(model: SomeModel, { ret, output }: Operation<unknown, unknown>): boolean {
@@ -9,7 +9,7 @@ function canFail(model: SomeModel, { ret, output }: Operation<unknown, unknown>)
 }
 
 /** Throws a {@link UsageError} unless at least one operation could contradict the model. */
-export function demandEvidence(file: string, { model, history, reader }: Recorded): void {
+export function requireEvidence(file: string, { model, history, reader }: RecordedHistory): void {
   if (history.some((operation) => canFail(model, operation))) return;
   if (history.some(({ ret }) => ret !== undefined))
     throw new UsageError(`${file} has no read that returned, so there is nothing to check.`);
@@ -21,7 +21,7 @@ export function demandEvidence(file: string, { model, history, reader }: Recorde
 }
 
 /** Names the parts of a history that the verdict "linearizable" says nothing about. */
-export function gapsIn({ model, history, reader }: Recorded): string[] {
+export function gapsIn({ model, history, reader }: RecordedHistory): string[] {
   const [keys, readKeys] = [new Set<string>(), new Set<string>()];
   let [returned, lastCall, firstReturn] = [0, -Infinity, Infinity];
   for (const operation of history) {

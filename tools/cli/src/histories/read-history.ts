@@ -15,7 +15,7 @@ import { entriesOf, jepsenSyntax, UnusableEntry, type Syntax } from './jepsen/en
 import { modelFor, operationsOf } from './jepsen/operations.ts';
 
 /** The operations of a file, without the failed ones, and the way back from them to the file. */
-export interface Recorded {
+export interface RecordedHistory {
   readonly model: SomeModel;
   readonly history: readonly Operation<unknown, unknown>[];
   readonly isFromJepsen: boolean;
@@ -37,7 +37,7 @@ const HEAD_CHARS = 1 << 16;
 export const MAX_JEPSEN_MB = 100;
 
 /** Reads a history in our format or in Jepsen's. Without a model, ours uses `kv`, and Jepsen's the one that fits. */
-export async function readHistory(file: string, { model, encoding }: ReadOptions): Promise<Recorded> {
+export async function readHistory(file: string, { model, encoding }: ReadOptions): Promise<RecordedHistory> {
   const format = model === undefined ? undefined : findFormat(model);
   if (encoding !== undefined && encodingNamed(encoding) === undefined)
     throw new UsageError(
@@ -88,14 +88,18 @@ async function take(pieces: AsyncIterator<string, void>, length: number): Promis
   return text;
 }
 
-async function readOurs(head: string, rest: AsyncIterable<string>, format: SomeFormat): Promise<Recorded> {
+async function readOurs(
+  head: string,
+  rest: AsyncIterable<string>,
+  format: SomeFormat,
+): Promise<RecordedHistory> {
   const reader = new HistoryReader(format);
   reader.push(head);
   for await (const text of rest) reader.push(text);
   return { model: format.model, history: reader.end(), isFromJepsen: false, reader };
 }
 
-function readJepsens(text: string, syntax: Syntax, chosen: SomeFormat | undefined): Recorded {
+function readJepsens(text: string, syntax: Syntax, chosen: SomeFormat | undefined): RecordedHistory {
   const all = callsOf(entriesOf(text, syntax));
   const calls = all.filter(({ outcome }) => outcome !== 'fail');
   const places = all.flatMap(({ outcome }, place) => (outcome === 'fail' ? [] : [place]));

@@ -3,7 +3,7 @@ import { designIn } from '@lockstep/handouts/design';
 import { findSteps, type Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { nextCommand } from '../terminal/shell.ts';
 import { readSteps } from './handout-order.ts';
 import { readMistakes } from './mistakes.ts';
@@ -38,7 +38,8 @@ export function chooseStep(io: Io, lab: LabInfo, typed: string): ChosenStep {
   const wholeIds = new Set(steps.map((one) => withoutPiece(one.id)));
   const lettered = [...wholeIds].filter((one) => /^(\d+)[a-z]$/.exec(one)?.[1] === number);
   const continues = number !== undefined && lettered.length > 1;
-  if (continues) io.err(said(io, `Step ${number} is split into ${lettered.join(', ')}. This is only ${id}.`));
+  if (continues)
+    io.err(localize(io, `Step ${number} is split into ${lettered.join(', ')}. This is only ${id}.`));
   return { step, pieces, id, previous: steps[at - 1], next: steps[at + pieces.length], continues };
 }
 
@@ -62,12 +63,12 @@ export function offerMistakes(io: Io, lab: LabInfo, id: string, pieces: readonly
     return offerSolution(io, lab, id);
   const command = nextCommand(io, `mistakes ${lab.id} --step ${id}`);
   if (pieces.some(({ text }) => designIn(text) !== undefined))
-    io.out(`${said(io, "If you're stuck, the common mistakes narrow down the answer:")}\n  ${command}`);
-  else io.out(said(io, `Common mistakes in step ${id}: ${command}`));
+    io.out(`${localize(io, "If you're stuck, the common mistakes narrow down the answer:")}\n  ${command}`);
+  else io.out(localize(io, `Common mistakes in step ${id}: ${command}`));
 }
 
 /** Prints the command that shows a step's solution, if this installation has it. */
 export function offerSolution(io: Io, lab: LabInfo, step: string): void {
   if (storedSteps(lab.folder).some((id) => `${id}.`.startsWith(`${step}.`)))
-    io.out(said(io, `If you're stuck: ${nextCommand(io, `solution ${lab.id} --step ${step}`)}`));
+    io.out(localize(io, `If you're stuck: ${nextCommand(io, `solution ${lab.id} --step ${step}`)}`));
 }

@@ -1,6 +1,6 @@
 import { partOfTest, sum } from '@lockstep/runs';
 import type { CourseScoring, LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 
 /** Returns how the grader of the student's course scores a lab. Outside a course, these are the grader's defaults. */
 export function scoringOf({ course }: Pick<LabInfo, 'course'>): CourseScoring {
@@ -23,11 +23,11 @@ export function pointsOfMissing(lab: LabInfo, tests: readonly TestInfo[]): numbe
 }
 
 /** Introduces the command that tries new seeds. */
-export function suggestLooking(io: Io, lab: LabInfo): string {
+export function suggestNewSeeds(io: Io, lab: LabInfo): string {
   const { seeds } = scoringOf(lab);
   return seeds === undefined
-    ? said(io, 'The grader uses other seeds. To look for a rare failure first:')
-    : said(io, `The grader uses other seeds, ${seeds} for each test. To look for a rare failure first:`);
+    ? localize(io, 'The grader uses other seeds. To look for a rare failure first:')
+    : localize(io, `The grader uses other seeds, ${seeds} for each test. To look for a rare failure first:`);
 }
 
 const HIDDEN: TestInfo = { id: '', title: '', about: '', points: 0, servers: 0, course: [], situations: {} };

@@ -3,7 +3,7 @@ import { sectionsOf } from '@lockstep/handouts/steps';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { nextCommand } from '../terminal/shell.ts';
 
 /** Returns the path of a page in `docs`, in this language if it's translated. */
@@ -46,7 +46,7 @@ export function findStop(io: Io, folder: string, step: string): FoundStop | unde
   const [, begin] = STOP_COMMAND.exec(next?.text ?? '') ?? [];
   const onward =
     next === undefined || begin === undefined
-      ? said(io, `That was the short course's last stop.`)
-      : `${said(io, `The next stop is "${next.title}":`)}\n  ${nextCommand(io, begin)}`;
+      ? localize(io, `That was the short course's last stop.`)
+      : `${localize(io, `The next stop is "${next.title}":`)}\n  ${nextCommand(io, begin)}`;
   return { document, title: stop.title, preface, text, onward };
 }

@@ -4,7 +4,7 @@ import { IS_CHECKOUT, type LabInfo, type TestInfo } from '@lockstep/test-harness
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { courseFolder, isStudentEdition, ORIGINALS } from '../system/installation.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { ROOT } from '../terminal/root.ts';
 import { nextCommand } from '../terminal/shell.ts';
 import { withEnglishEdits, type ShownSection, type ShownStep } from './edited-steps.ts';
@@ -86,8 +86,8 @@ export function showStep(
   step: Step,
   { command, isStop = false }: { readonly command?: string | undefined; readonly isStop?: boolean } = {},
 ): void {
-  io.out(said(io, `Work on step ${step.id}, "${step.title}".`));
+  io.out(localize(io, `Work on step ${step.id}, "${step.title}".`));
   if (command !== undefined) io.out(`  ${command}`);
   if (handoutToPrint(io, lab) !== undefined)
-    io.out(said(io, `To read the step: ${readCommand(io, lab, step.id, ...(isStop ? ['--stop'] : []))}`));
+    io.out(localize(io, `To read the step: ${readCommand(io, lab, step.id, ...(isStop ? ['--stop'] : []))}`));
 }

@@ -2,7 +2,7 @@ import type { Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/trace';
 import { fitted } from '../terminal/fitted.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { offerSolution } from './choose-step.ts';
 import { readMistakes } from './mistakes.ts';
 
@@ -12,11 +12,11 @@ export function printMistakes(io: Io, lab: LabInfo, id: string, pieces: readonly
   const mistakes = pieces.flatMap((piece) => all.filter(({ step }) => step === piece.id));
   const heading =
     mistakes.length === 0
-      ? said(io, `We have no list of mistakes for step ${id}.`)
-      : said(io, `These mistakes fail step ${id}. Yours may be a different one.`);
+      ? localize(io, `We have no list of mistakes for step ${id}.`)
+      : localize(io, `These mistakes fail step ${id}. Yours may be a different one.`);
   io.out(fitted(io, heading));
   for (const { title, why, test } of mistakes) {
-    io.out(`\n${io.colors.bold(wrap(said(io, title), io.columns).join('\n'))}`);
+    io.out(`\n${io.colors.bold(wrap(localize(io, title), io.columns).join('\n'))}`);
     const text = `${why} ${test && `(${test})`}`.trim();
     if (text) for (const line of wrap(text, io.columns - 2)) io.out(`  ${line}`);
   }

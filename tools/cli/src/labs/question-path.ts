@@ -4,7 +4,7 @@ import { questionIn } from '@lockstep/handouts/question';
 import type { Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { basename, dirname, join, resolve } from 'node:path';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { findDocument } from './documents.ts';
 import { readSteps } from './handout-order.ts';
@@ -26,11 +26,13 @@ export function showNextQuestion(io: Io, lab: LabInfo, done: Step, folder: strin
   if (next === undefined) {
     const list = findDocument(QUESTIONS, io.page?.tag);
     if (list === undefined) return;
-    io.out(`\n${said(io, "That was this lab's last question. This page lists the other labs' questions:")}`);
+    io.out(
+      `\n${localize(io, "That was this lab's last question. This page lists the other labs' questions:")}`,
+    );
     io.out(`  ${shortPath(list)}`);
     return;
   }
   const beside = shortPath(join(dirname(resolve(folder)), questionFolder(lab.id, next.id)));
-  io.out(`\n${said(io, `The next question is in step ${next.id}, "${next.title}":`)}`);
+  io.out(`\n${localize(io, `The next question is in step ${next.id}, "${next.title}":`)}`);
   io.out(`  ${nextCommand(io, `new ${lab.id} ${shellWord(beside)} --step ${next.id}`)}`);
 }

@@ -4,10 +4,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { LANGUAGES } from '../language/language.ts';
-import { speech } from '../language/translate.ts';
+import { localizerFor } from '../language/translate.ts';
 import { readFiles, readText } from '../system/read-files.ts';
 import { UsageError } from '../terminal/exit.ts';
-import { said, type Speech } from '../terminal/io.ts';
+import { localize, type Localizer } from '../terminal/io.ts';
 import { withComments } from './comments.ts';
 
 /** The file in a lab's folder of a students' edition with the teacher's starter, as of the last update. */
@@ -17,7 +17,7 @@ export const COURSE_STARTER = 'course-starter.json';
 export const FIRST_STARTER = 'first-starter.json';
 
 /** The files of a lab's starter: the teacher's, or else ours with comments in the user's language. */
-export function starterFiles(io: Speech, lab: LabInfo): Files {
+export function starterFiles(io: Localizer, lab: LabInfo): Files {
   const own = join(lab.folder, COURSE_STARTER);
   if (existsSync(own)) return JSON.parse(readText(own)) as Files;
   const starter = join(lab.folder, 'starter');
@@ -45,7 +45,10 @@ export function editedStarter(
   );
   const codeOf = (files: Files): Files =>
     Object.fromEntries([...newer, ...Object.entries(files)].filter(([path]) => isCode(path)));
-  const starters = LANGUAGES.map(speech).flatMap((io) => [starterFiles(io, lab), translated(io, first)]);
+  const starters = LANGUAGES.map(localizerFor).flatMap((io) => [
+    starterFiles(io, lab),
+    translated(io, first),
+  ]);
   const code = codeOf(readFiles(work));
   return starters.some((starter) => isDeepStrictEqual(codeOf(starter), code)) ? undefined : code;
 }
@@ -56,12 +59,12 @@ function firstStarterOf(lab: LabInfo): Files {
 }
 
 /** Reads a folder of sources, with comments in the user's language. */
-export function translatedFiles(io: Speech, folder: string): Files {
+export function translatedFiles(io: Localizer, folder: string): Files {
   return translated(io, readFiles(folder));
 }
 
-function translated(io: Speech, files: Files): Files {
+function translated(io: Localizer, files: Files): Files {
   return Object.fromEntries(
-    Object.entries(files).map(([path, source]) => [path, withComments(source, (text) => said(io, text))]),
+    Object.entries(files).map(([path, source]) => [path, withComments(source, (text) => localize(io, text))]),
   );
 }

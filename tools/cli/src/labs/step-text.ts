@@ -8,7 +8,7 @@ import { displayWidth, wrap } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { foldsIn, type Fold } from '../terminal/folds.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { plainBlocks } from '../terminal/markdown.ts';
 import { shortPath } from '../terminal/shell.ts';
 import type { FoundStop } from './documents.ts';
@@ -34,7 +34,7 @@ export function printSteps(io: Io, lab: LabInfo, steps: readonly ShownStep[], st
     });
     return [
       ...introduction,
-      headingOf(io, said(io, `Step ${step.id}: ${step.title}`)),
+      headingOf(io, localize(io, `Step ${step.id}: ${step.title}`)),
       ...noteOnLanguage(io, step),
       ...textOf(step.text),
       ...adviceToAnswer(io, step),
@@ -64,7 +64,7 @@ function headingOf(io: Io, markdown: string): string {
 
 function noteOnLanguage(io: Io, { isEditedInEnglish }: MaybeEnglish): string[] {
   if (isEditedInEnglish !== true) return [];
-  return plainBlocks(io, said(io, 'Your teacher has edited this text only in English.'), '');
+  return plainBlocks(io, localize(io, 'Your teacher has edited this text only in English.'), '');
 }
 
 /** A report states the rule that a run has broken, and that rule is often the answer. */
@@ -72,13 +72,13 @@ function adviceToAnswer(io: Io, { text }: Step): string[] {
   if (questionIn(text) === undefined) return [];
   const advice =
     "Answer the question before you save or run the tests: a failure's report may give the answer away.";
-  return plainBlocks(io, said(io, advice), '');
+  return plainBlocks(io, localize(io, advice), '');
 }
 
 /** A step's text may refer to its fold "One design", which the terminal leaves out until a pass. */
 function promiseOfDesign(io: Io, { text }: Step): string[] {
   if (designIn(text) === undefined) return [];
-  return plainBlocks(io, said(io, 'Once these tests pass, you see our answer, "One design".'), '');
+  return plainBlocks(io, localize(io, 'Once these tests pass, you see our answer, "One design".'), '');
 }
 
 /** Lists the hints of a step. */
@@ -96,7 +96,7 @@ function listOfHints(io: Io, lab: LabInfo, step: Step): string[] {
 
 function titleOfHint(io: Io, { summary }: Fold, number: number): string {
   const title = summary.replace(HINT, '');
-  return plainBlocks(io, said(io, `Hint ${number}: ${title}`), '').join('');
+  return plainBlocks(io, localize(io, `Hint ${number}: ${title}`), '').join('');
 }
 
 /** Prints one hint. They count from 1. */
@@ -110,7 +110,7 @@ export function designBlocks(io: Io, lab: LabInfo, { id, text }: Step): string[]
   const [design, handout] = [designIn(text), handoutToPrint(io, lab)];
   if (design === undefined || handout === undefined) return [];
   const heading = wrap(
-    said(io, `One design for step ${id}. Yours can differ and still be right.`),
+    localize(io, `One design for step ${id}. Yours can differ and still be right.`),
     io.columns,
   );
   const blocks = [io.colors.bold(heading.join('\n')), ...plainBlocks(io, design.text, handout)];
@@ -119,5 +119,5 @@ export function designBlocks(io: Io, lab: LabInfo, { id, text }: Step): string[]
   const path = join(dirname(handout), file);
   if (!existsSync(path)) return blocks;
   const line = lineOfDeclaration(readFileSync(path, 'utf8'), name) ?? 1;
-  return [...blocks, said(io, `In the library: ${name} (${shortPath(path)}:${line})`)];
+  return [...blocks, localize(io, `In the library: ${name} (${shortPath(path)}:${line})`)];
 }

@@ -9,7 +9,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { shortPath } from '../terminal/shell.ts';
 
 /** The file in which vitest finds the lab's tests. */
@@ -52,14 +52,14 @@ export function showVitestAdvice(io: Io, lab: LabInfo, folder: string): void {
   if (settingsIn(folder)?.includes('labTests') !== true) {
     const [plugin, call] = [quoted(pluginFor(folder)), `labTests(${quoted(lab.id)})`];
     return io.out(
-      said(
+      localize(
         io,
         `For the graded tests, import labTests from ${plugin} in vitest.config.mjs, and add ${call} to its plugins.`,
       ),
     );
   }
   io.out(
-    said(
+    localize(
       io,
       `You can also run the graded tests with "npx vitest" in ${shortPath(folder)}, or from your editor.`,
     ),
@@ -68,7 +68,7 @@ export function showVitestAdvice(io: Io, lab: LabInfo, folder: string): void {
   // The teacher's updates replace a course's package.json, so a student shouldn't change it.
   const flag = lab.course === undefined ? '--save-dev' : '--no-save';
   // npm picks the newest version that runs on the user's Node.
-  io.out(said(io, `For that, first install vitest: npm install ${flag} vitest`));
+  io.out(localize(io, `For that, first install vitest: npm install ${flag} vitest`));
 }
 
 /** A folder outside any project can't import Lockstep by name, so it gets this installation's path. */

@@ -3,7 +3,7 @@ import { toJson } from '@lockstep/runs';
 import { API_FOLDER, type Files } from '@lockstep/handouts/files';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
-import type { Io, Speech } from '../terminal/io.ts';
+import type { Io, Localizer } from '../terminal/io.ts';
 import { translatedFiles } from './starter.ts';
 import { solutionTypes, submissionCompilerOptions } from './submission-types.ts';
 
@@ -13,7 +13,7 @@ export function withSettings(code: Files): Files {
 }
 
 /** The sources of `@lockstep/api`, with comments in the user's language. */
-export function contractFiles(io: Speech): Files {
+export function contractFiles(io: Localizer): Files {
   return translatedFiles(io, join(REPO_ROOT, 'libs/api/src'));
 }
 

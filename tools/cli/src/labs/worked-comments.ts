@@ -6,9 +6,9 @@ import type { Files } from '@lockstep/handouts/files';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Language } from '../language/language.ts';
-import { speech } from '../language/translate.ts';
+import { localizerFor } from '../language/translate.ts';
 import { readText } from '../system/read-files.ts';
-import { said } from '../terminal/io.ts';
+import { localize } from '../terminal/io.ts';
 import { withComments } from './comments.ts';
 
 /** Reads the translated comments of a lab's worked solution, keyed by the English. */
@@ -21,7 +21,7 @@ export function readWorkedComments(labFolder: string, language: Language): Map<s
 
 /** Translates the comments in a version of a lab's worked solution, including those that came with the starter. */
 export function translatedWork(labFolder: string, language: Language, files: Files): Files {
-  const [comments, io] = [readWorkedComments(labFolder, language), speech(language)];
-  const say = (text: string): string => comments.get(text) ?? said(io, text);
+  const [comments, io] = [readWorkedComments(labFolder, language), localizerFor(language)];
+  const say = (text: string): string => comments.get(text) ?? localize(io, text);
   return Object.fromEntries(Object.entries(files).map(([path, source]) => [path, withComments(source, say)]));
 }

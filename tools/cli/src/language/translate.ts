@@ -1,6 +1,6 @@
 import { fill, type Phrase, type Sentence, type Words } from '@lockstep/sentences';
 import { reword } from '@lockstep/sentences';
-import type { Speech } from '../terminal/io.ts';
+import type { Localizer } from '../terminal/io.ts';
 import type { Language } from './language.ts';
 import type { Pattern, Translations } from './translations.ts';
 import { CHINESE } from './zh-cn/index.ts';
@@ -24,7 +24,7 @@ export function lessonWords(language: Language): Readonly<Record<string, string>
 }
 
 /** Returns the functions that translate the output of commands and pages. */
-export function speech(language: Language): Speech {
+export function localizerFor(language: Language): Localizer {
   if (language === 'en') return {};
   return { say: (text) => translate(text, language), page: { tag: language, words: pageWords(language) } };
 }

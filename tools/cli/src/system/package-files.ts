@@ -4,7 +4,7 @@ import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import type { Manifest } from './manifest.ts';
 
 /** The fields of Lockstep's package.json that packing needs. */
@@ -47,7 +47,7 @@ function filesBelow(root: string, folder: string): string[] {
 
 /** A checkout has no prebuilt programs, so build them now. */
 export function makePrograms(io: Io): void {
-  io.err(`lockstep: ${said(io, 'building the programs for the package')}`);
+  io.err(`lockstep: ${localize(io, 'building the programs for the package')}`);
   const script = join(REPO_ROOT, 'tools/editions/src/prepare.ts');
   const { status, stderr } = spawnSync(process.execPath, ['--import', 'tsx', script], {
     cwd: REPO_ROOT,

@@ -5,7 +5,7 @@ import { UsageError } from '../terminal/exit.ts';
  *
  * @throws {@link UsageError} on Windows.
  */
-export function demandUnix(platform: NodeJS.Platform = process.platform): void {
+export function requireUnix(platform: NodeJS.Platform = process.platform): void {
   if (platform === 'win32') {
     throw new UsageError('Running real servers and workers requires Linux or macOS. On Windows, use WSL.');
   }

@@ -1,5 +1,5 @@
-import { worded, type Sentence } from '@lockstep/sentences';
-import type { Told } from '@lockstep/test-harness/trace';
+import { withPhrase, type Sentence } from '@lockstep/sentences';
+import type { StoredSentence } from '@lockstep/test-harness/trace';
 import type { PageLanguage } from '@lockstep/viewer';
 import { createColors, type Colors } from './colors.ts';
 import type { Keyboard } from './keyboard.ts';
@@ -36,20 +36,20 @@ export interface Io {
 }
 
 /** The part of {@link Io} that sets the language. It is empty for English. */
-export type Speech = Pick<Io, 'say' | 'page'>;
+export type Localizer = Pick<Io, 'say' | 'page'>;
 
 /** Translates a text into the user's language. A text without a translation stays English. */
-export function said({ say }: Pick<Io, 'say'>, text: string | Sentence): string {
+export function localize({ say }: Pick<Io, 'say'>, text: string | Sentence): string {
   return say === undefined ? String(text) : say(text);
 }
 
 /** Translates the message of a failed run. */
-export function saidVerdict(io: Pick<Io, 'say'>, { message, phrase }: Told): string {
-  return said(io, worded(message, phrase));
+export function localizeVerdict(io: Pick<Io, 'say'>, { message, phrase }: StoredSentence): string {
+  return localize(io, withPhrase(message, phrase));
 }
 
 const PAGE_COLUMNS = 110;
-const LEAST_COLUMNS = 40;
+const MIN_COLUMNS = 40;
 /** Longer timeline rows are hard to follow, even on a wide screen. */
 const WIDEST_ROW = 160;
 /** The limit when the user sets COLUMNS. */
@@ -64,14 +64,14 @@ export interface Screen {
 }
 
 /** The parts of `process` that affect output. */
-export interface Surroundings {
+export interface OutputEnvironment {
   readonly env: NodeJS.ProcessEnv;
   readonly stdout: Screen;
   readonly stderr: Screen;
 }
 
 /** Creates an {@link Io} for the process's streams, or for substitutes. */
-export function processIo({ env, stdout, stderr }: Surroundings = process): Io {
+export function processIo({ env, stdout, stderr }: OutputEnvironment = process): Io {
   const asked = askedColumns(env);
   return {
     out: (text) => void stdout.write(`${text}\n`),
@@ -103,9 +103,9 @@ export function rowColumns({
 /** Reads COLUMNS. Shells don't export it by default, so if it's set, the user asked for that width. */
 function askedColumns({ COLUMNS }: NodeJS.ProcessEnv): number | undefined {
   const columns = Number(COLUMNS);
-  return Number.isInteger(columns) && columns >= LEAST_COLUMNS ? columns : undefined;
+  return Number.isInteger(columns) && columns >= MIN_COLUMNS ? columns : undefined;
 }
 
 function columnsOf(screen = PAGE_COLUMNS): number {
-  return screen >= LEAST_COLUMNS ? screen : PAGE_COLUMNS;
+  return screen >= MIN_COLUMNS ? screen : PAGE_COLUMNS;
 }

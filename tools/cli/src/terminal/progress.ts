@@ -1,6 +1,6 @@
 import { visibleText } from '@lockstep/test-harness/text';
 import { fit } from '@lockstep/test-harness/trace';
-import { said, type Io } from './io.ts';
+import { localize, type Io } from './io.ts';
 import { outOf } from './table.ts';
 
 /** The longest silence when there is no terminal for a bar. */
@@ -120,7 +120,7 @@ export class Progress {
     if (this.#planned === 0) return `${this.#what} (${time})`;
     const unit = this.#io.say === undefined ? ` ${this.#unit}` : '';
     const done = `${outOf(this.#io, this.#done, this.#planned)}${unit}, ${time}  ${this.#note}`.trimEnd();
-    if (!this.#io.isLive) return `${said(this.#io, `${this.#what}: `)}${done}`;
+    if (!this.#io.isLive) return `${localize(this.#io, `${this.#what}: `)}${done}`;
     const full = '█'.repeat(Math.round((BAR_COLUMNS * this.#done) / this.#planned));
     return `${this.#what} ${full.padEnd(BAR_COLUMNS, '░')} ${done}`;
   }
@@ -137,7 +137,7 @@ export function aboveBar(io: Io): Io {
 }
 
 /** Waits for work that has nothing to count, and says what it is if it takes a while. */
-export async function whileSaying<T>(io: Io, what: string, work: Promise<T>): Promise<T> {
-  using _progress = new Progress(io, said(io, what));
+export async function withStatusMessage<T>(io: Io, what: string, work: Promise<T>): Promise<T> {
+  using _progress = new Progress(io, localize(io, what));
   return await work;
 }

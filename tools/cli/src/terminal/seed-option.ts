@@ -12,9 +12,9 @@ export function parseCountOrRandom(text: string): number | typeof RANDOM {
 }
 
 /** How long we suggest trying new seeds, and how long `--watch` does. */
-export const LOOK_MINUTES = 5;
+export const SEARCH_MINUTES = 5;
 
 /** Returns the option to suggest after a search of so many minutes. */
 export function longerThan(minutes = 0): string {
-  return `--minutes ${Math.max(LOOK_MINUTES, Math.ceil(4 * minutes))}`;
+  return `--minutes ${Math.max(SEARCH_MINUTES, Math.ceil(4 * minutes))}`;
 }

@@ -1,6 +1,6 @@
 import { shortPoints } from '@lockstep/runs/points/credit';
 import Table from 'cli-table3';
-import { said, type Io } from './io.ts';
+import { localize, type Io } from './io.ts';
 
 /** A column of a table. */
 export interface Column {
@@ -52,7 +52,7 @@ export function formatPoints(points: number): string {
 /** Formats `3 of 5 tests`. Other languages get `3/5`, which needs no grammar. */
 export function outOf(io: Pick<Io, 'say'>, n: string | number, all: string | number, what = ''): string {
   if (io.say === undefined) return `${n} of ${all}${what === '' ? '' : ` ${what}`}`;
-  return `${what === '' ? '' : said(io, `${what}: `)}${n}/${all}`;
+  return `${what === '' ? '' : localize(io, `${what}: `)}${n}/${all}`;
 }
 
 export { count } from '@lockstep/runs/count';

@@ -2,7 +2,7 @@ import { describeCeiling, describeDeduction, testsOf } from '@lockstep/runs';
 import { findSteps } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
-import { unlessAround } from '../code/own-work.ts';
+import { implUnlessDefault } from '../code/own-work.ts';
 import { replayCommand } from '../failures/failure-view.ts';
 import { commandName } from '../labs/assignments.ts';
 import { scoringOf } from '../labs/course-scoring.ts';
@@ -12,7 +12,7 @@ import { isOnPath, showNextQuestion } from '../labs/question-path.ts';
 import { outdatedInstallation } from '../system/installation.ts';
 import { EXIT } from '../terminal/exit.ts';
 import { fitted } from '../terminal/fitted.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
 import { count } from '../terminal/table.ts';
 import { showLastStep, stepAndNext } from './steps/advance.ts';
@@ -20,16 +20,16 @@ import { suggestSearch } from './results/advice.ts';
 import { showNextStep } from './steps/next-step.ts';
 import { replayOfRun, stepCommand, type SuiteRun, type TestRequest } from './plan/prepare.ts';
 import { showRaceChecks } from './results/races.ts';
-import type { Tested } from './results/results.ts';
+import type { SuiteOutcome } from './results/results.ts';
 import { sameSeedsAgain, type SeedRange } from './plan/seeds.ts';
 import type { SuiteReport } from './report/suite-report.ts';
 import { keepsAllPoints, summaryLine } from './report/suite-table.ts';
 
 /** Prints a lab's score. */
-export function showTotals(io: Io, { suite, status, report, isPartial, isExplained }: Tested): void {
+export function showTotals(io: Io, { suite, status, report, isPartial, isExplained }: SuiteOutcome): void {
   const { unrun = [] } = report;
   if (isExplained !== true) io.out('');
-  if (isPartial) return io.out(io.colors.bold(said(io, 'Stopped early, so there is no score.')));
+  if (isPartial) return io.out(io.colors.bold(localize(io, 'Stopped early, so there is no score.')));
   const capped = report.ceiling === undefined ? [] : [describeCeiling(report.ceiling)];
   for (const note of [
     ...notesOf(report),
@@ -38,27 +38,28 @@ export function showTotals(io: Io, { suite, status, report, isPartial, isExplain
     ...new Set(report.deductions?.map(describeDeduction)),
     ...capped,
   ])
-    io.out(fitted(io, said(io, note)));
-  const line = said(io, summaryLine(report));
+    io.out(fitted(io, localize(io, note)));
+  const line = localize(io, summaryLine(report));
   io.out(io.colors.bold(status === EXIT.ok && capped.length === 0 ? io.colors.green(line) : line));
-  if (unrun.length > 0) io.out(io.colors.yellow(said(io, `Not run, and so not passed: ${unrun.join(', ')}`)));
+  if (unrun.length > 0)
+    io.out(io.colors.yellow(localize(io, `Not run, and so not passed: ${unrun.join(', ')}`)));
   const outdated = outdatedInstallation();
-  if (outdated !== undefined) io.out(io.colors.yellow(said(io, outdated)));
-  else for (const sentence of suite.lab.course?.summary ?? []) io.out(said(io, sentence));
+  if (outdated !== undefined) io.out(io.colors.yellow(localize(io, outdated)));
+  else for (const sentence of suite.lab.course?.summary ?? []) io.out(localize(io, sentence));
 }
 
 /** Prints what the scores of these labs leave open, and what to do next. `start` is the lab to point to, if any. */
 export async function showEnd(
   io: Io,
-  labs: readonly Tested[],
+  labs: readonly SuiteOutcome[],
   range: SeedRange,
   signal: AbortSignal,
-  start: Tested | undefined,
+  start: SuiteOutcome | undefined,
 ): Promise<void> {
   showRaceChecks(io, labs);
-  if (range.isDrawn) io.out(said(io, sameSeedsAgain(range)));
+  if (range.isDrawn) io.out(localize(io, sameSeedsAgain(range)));
   if (signal.aborted && labs.some(({ rows }) => rows.length > 0))
-    io.err(`lockstep: ${said(io, 'interrupted; the table shows what was run.')}`);
+    io.err(`lockstep: ${localize(io, 'interrupted; the table shows what was run.')}`);
   const failed =
     labs.find(({ failures }) => failures.length > 0) ?? labs.find(({ status }) => status !== EXIT.ok);
   if (failed === undefined)
@@ -90,10 +91,10 @@ export async function showEnd(
 }
 
 /** Names the failure whose report was printed, and repeats its command. */
-function showStart(io: Io, { failures: [first] }: Tested): void {
+function showStart(io: Io, { failures: [first] }: SuiteOutcome): void {
   if (first === undefined) return;
   const { id } = first.failure.test;
-  io.out(io.colors.bold(said(io, `Start with ${id}. Its report is above.`)));
+  io.out(io.colors.bold(localize(io, `Start with ${id}. Its report is above.`)));
   if (first.file !== undefined) io.out(`  ${replayCommand(io, first.file)}`);
 }
 
@@ -105,7 +106,7 @@ export function showLogHint(io: Io, suite: SuiteRun): void {
     (options.test !== undefined && options.step === undefined) || loaded.bundle.js.includes('console.');
   const command = run === undefined ? undefined : replayOfRun(io, suite, run);
   if (!isWanted || options.logs === true || options.impl === undefined || command === undefined) return;
-  io.out(`${said(io, 'To see what your code prints:')}\n  ${command} --logs`);
+  io.out(`${localize(io, 'To see what your code prints:')}\n  ${command} --logs`);
 }
 
 /** Prints what follows a step's pass. After the last step, a run of the whole lab is left. */
@@ -121,7 +122,7 @@ export async function showStepAfter(io: Io, suite: SuiteRun): Promise<void> {
   if (stop !== undefined) return io.out(stop.onward);
   if (next !== undefined) showStep(io, lab, next);
   if (options.advance === true) showLastStep(io, suite);
-  io.out(said(io, `Next: ${stepCommand(io, suite, next?.id)}${options.watch ? ' --watch' : ''}`));
+  io.out(localize(io, `Next: ${stepCommand(io, suite, next?.id)}${options.watch ? ' --watch' : ''}`));
   if (isOnPath(lab, done, options.impl)) showNextQuestion(io, lab, done, options.impl);
 }
 
@@ -132,13 +133,13 @@ function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestRe
   const isWhole =
     tests.length === parts[at]?.tests.length && tests.every(({ part }) => part === parts[at]?.id);
   if (impl === undefined || !isWhole) return;
-  const folder = unlessAround(lab, impl) === undefined ? '' : ` ${shellWord(shortPath(resolve(impl)))}`;
+  const folder = implUnlessDefault(lab, impl) === undefined ? '' : ` ${shellWord(shortPath(resolve(impl)))}`;
   const next = parts[at + 1];
   const command =
     next === undefined
       ? `submit ${commandName(lab)}${folder}`
       : `test ${commandName(lab)}${folder && ` --impl${folder}`} --part ${next.id} --watch`;
-  io.out(said(io, `Next: ${nextCommand(io, command)}`));
+  io.out(localize(io, `Next: ${nextCommand(io, command)}`));
 }
 
 /** Says if the lower layers aren't those that the grader uses. */

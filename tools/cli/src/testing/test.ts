@@ -1,6 +1,6 @@
 import { startEarly } from '@lockstep/test-harness/early';
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
-import type { Chosen } from '../code/choose-code.ts';
+import type { ChosenCode } from '../code/choose-code.ts';
 import { layerFolders } from '../code/layers.ts';
 import { withModule } from '../code/own-work.ts';
 import { UsageError } from '../terminal/exit.ts';
@@ -17,7 +17,7 @@ import { Tester } from './tester.ts';
 export async function test(
   given: Io,
   labs: readonly LabInfo[],
-  { lab, options }: Chosen<TestRequest>,
+  { lab, options }: ChosenCode<TestRequest>,
   early: Promise<readonly ChildKeeper[]>,
 ): Promise<number> {
   const { step, watch, suite = [], impl } = options;

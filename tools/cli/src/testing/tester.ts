@@ -6,25 +6,25 @@
  * 3. While it waits, it tries more seeds on the last pass. A failure takes that pass back.
  */
 import { findStep } from '@lockstep/handouts/steps';
-import type { Loaded } from '@lockstep/runs';
+import type { LoadedImplementation } from '@lockstep/runs';
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { knownFailures } from '../code/known-failures.ts';
 import { plannedSteps, storeResults } from '../code/progress.ts';
-import { showIfOurs } from '../code/whose.ts';
+import { noteIfReference } from '../code/reference-notice.ts';
 import type { WrittenFailure } from '../failures/write-failures.ts';
 import { inHandoutOrder, readHandout } from '../labs/handout-order.ts';
 import { EXIT } from '../terminal/exit.ts';
 import { fitted } from '../terminal/fitted.ts';
 import { CODE_CHANGED } from '../terminal/interrupt.ts';
-import { said, type Io } from '../terminal/io.ts';
-import { LOOK_MINUTES } from '../terminal/seed-option.ts';
+import { localize, type Io } from '../terminal/io.ts';
+import { SEARCH_MINUTES } from '../terminal/seed-option.ts';
 import { showEnd, showStepAfter, showTotals } from './ending.ts';
 import { showCauses } from './explaining/causes.ts';
 import { explainFirst } from './explaining/failures.ts';
 import { LastFailures } from './explaining/last-failures.ts';
 import { prepareSuite, type SuiteRun, type TestRequest } from './plan/prepare.ts';
 import { buildAhead } from './results/races.ts';
-import { testOnce, withRaces, type Tested } from './results/results.ts';
+import { testOnce, withRaces, type SuiteOutcome } from './results/results.ts';
 import { runsOf, type AwaitRuns } from './running/run-suite.ts';
 import { withKnownFailures } from './searching/repeat-known.ts';
 import {
@@ -50,7 +50,7 @@ export interface Setting {
 
 /** A failure that the output has described, and the code that failed. */
 export interface ShownFailure extends WrittenFailure {
-  readonly loaded: Loaded;
+  readonly loaded: LoadedImplementation;
 }
 
 /** See the top of this file. */
@@ -118,7 +118,7 @@ export class Tester {
   /** Looks for rare failures of the last pass. Returns false if there was nothing to do. */
   async search(signal: AbortSignal): Promise<boolean> {
     const [io, passed] = [this.#io, this.#passed];
-    const ms = (this.#options.minutes ?? LOOK_MINUTES) * 60_000;
+    const ms = (this.#options.minutes ?? SEARCH_MINUTES) * 60_000;
     if (passed === undefined || ms === 0) return false;
     if (!this.#hasSearched) explainSearch(io);
     this.#hasSearched = true;
@@ -188,7 +188,7 @@ export class Tester {
       !hasUsualSeeds(suite.seeds) &&
       !signal.aborted
     ) {
-      io.out(`\n${fitted(io, said(io, 'A step needs seeds 1 to 5 for its tick, so those run now.'))}`);
+      io.out(`\n${fitted(io, localize(io, 'A step needs seeds 1 to 5 for its tick, so those run now.'))}`);
       const usual = await this.#prepare(withUsualSeeds(options), signal);
       tested = usual && (await this.#runSuite(usual, checkTypes, signal));
     }
@@ -202,7 +202,7 @@ export class Tester {
     const start = tested.failures.length > 1 && tested.isExplained !== true ? tested : undefined;
     if (isHeld) showWatchedStep(io, options);
     else await showEnd(io, [tested], tested.suite.range, signal, start);
-    showIfOurs(io, [suite.lab], options);
+    noteIfReference(io, [suite.lab], options);
     await showTypeErrors(status === EXIT.failed);
     if (signal.aborted) return EXIT.interrupted;
     if (isHeld) return EXIT.failed;
@@ -210,7 +210,11 @@ export class Tester {
   }
 
   /** Runs a suite and the known failures, prints the results, and stores them. Returns nothing if they are stale. */
-  async #runSuite(suite: SuiteRun, onReported: () => void, signal: AbortSignal): Promise<Tested | undefined> {
+  async #runSuite(
+    suite: SuiteRun,
+    onReported: () => void,
+    signal: AbortSignal,
+  ): Promise<SuiteOutcome | undefined> {
     const [io, last, { keepers, recorder }] = [this.#io, this.#last, this.#setting];
     const run = runsOf(suite.options.watch ? withFailuresFirst(suite, last) : suite, keepers, signal);
     const awaitRuns: AwaitRuns = (listeners) =>
@@ -251,7 +255,7 @@ async function findsFailure(io: Io, passed: SuiteRun, ms: number, signal: AbortS
   const startedAt = Date.now();
   let status = await tryEarlierSteps(io, passed, signal);
   if (status === EXIT.ok)
-    status = await (await import('./searching/keep-looking.ts')).keepLooking(io, passed, ms, signal);
+    status = await (await import('./searching/search-new-seeds.ts')).searchNewSeeds(io, passed, ms, signal);
   // A rare failure counts even if a save has cut the search short.
   const found = knownFailures(passed.loaded).filter(({ foundAt }) => foundAt >= startedAt);
   storeResults(
@@ -262,7 +266,7 @@ async function findsFailure(io: Io, passed: SuiteRun, ms: number, signal: AbortS
 }
 
 function explainSearch(io: Io): void {
-  const text = said(
+  const text = localize(
     io,
     "Meanwhile, Lockstep looks for rare failures with more seeds. You don't need to wait: a save stops the search.",
   );

@@ -19,16 +19,16 @@ import { printMistakes } from '../labs/print-mistakes.ts';
 import { hintsOf, printHint, printSteps } from '../labs/step-text.ts';
 import { openInBrowser } from '../system/open.ts';
 import { fitted } from '../terminal/fitted.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { readKeys, type Keyboard } from '../terminal/keyboard.ts';
-import { aboveBar, whileSaying } from '../terminal/progress.ts';
+import { aboveBar, withStatusMessage } from '../terminal/progress.ts';
 import { shortPath } from '../terminal/shell.ts';
 import { stepsToRead } from './steps/advance.ts';
 import type { ShownFailure, Tester } from './tester.ts';
 import { attempt, type Watch } from './watch.ts';
 
 /** The watch that the keys belong to. */
-export interface Watched {
+export interface WatchContext {
   readonly io: Io;
   readonly lab: LabInfo;
   readonly impl: string;
@@ -37,7 +37,7 @@ export interface Watched {
 }
 
 /** What a key acts on. */
-interface Moment extends Watched {
+interface Moment extends WatchContext {
   /** Absent for code that follows no steps, such as Go. */
   readonly step: string | undefined;
   /** By step, how many hints the learner has asked for. */
@@ -58,42 +58,42 @@ const KEYS: Readonly<Record<string, (now: Moment) => Offer | string>> = {
   h: withStep(offerHint),
   s: withStep(offerText),
   m: withStep(({ io, lab }, step) => ({
-    label: said(io, 'mistakes'),
+    label: localize(io, 'mistakes'),
     act: () => printMistakes(io, lab, step, findSteps(plannedSteps(lab), step)),
   })),
   l: withStep(({ io, lab, impl }, step) => ({
-    label: said(io, 'list'),
+    label: localize(io, 'list'),
     act: () =>
       showStepTable(io, lab, { ...progressInFolder(lab, impl), next: findStep(plannedSteps(lab), step)?.id }),
   })),
   p: ({ io, tester: { failure }, watch }) =>
     failure === undefined
-      ? said(io, 'There is no failure to show.')
-      : { label: said(io, 'failure page'), act: () => openPage(io, failure, watch.ending) },
+      ? localize(io, 'There is no failure to show.')
+      : { label: localize(io, 'failure page'), act: () => openPage(io, failure, watch.ending) },
   z: ({ io, tester: { failure }, watch }) =>
     failure === undefined
-      ? said(io, 'There is no failure to show.')
-      : { label: said(io, 'zoom in'), act: () => zoomIn(io, failure, watch.ending) },
+      ? localize(io, 'There is no failure to show.')
+      : { label: localize(io, 'zoom in'), act: () => zoomIn(io, failure, watch.ending) },
   n: (now) =>
     now.tester.canSkip
-      ? { label: said(now.io, 'skip'), act: () => ask(now, 'skip'), isControl: true }
-      : said(now.io, 'You can skip only an optional step.'),
-  r: (now) => ({ label: said(now.io, 'run'), act: () => ask(now, 'test'), isControl: true }),
-  q: ({ io, watch }) => ({ label: said(io, 'quit'), act: () => watch.stop(), isControl: true }),
+      ? { label: localize(now.io, 'skip'), act: () => ask(now, 'skip'), isControl: true }
+      : localize(now.io, 'You can skip only an optional step.'),
+  r: (now) => ({ label: localize(now.io, 'run'), act: () => ask(now, 'test'), isControl: true }),
+  q: ({ io, watch }) => ({ label: localize(io, 'quit'), act: () => watch.stop(), isControl: true }),
 };
 
 const GAP = '  ';
 
 /** Answers the user's keys until the watch ends. */
 export class WatchKeys {
-  readonly #watched: Watched;
+  readonly #watched: WatchContext;
   readonly #hintsRead = new Map<string, number>();
   readonly #reading = new DisposableStack();
   /** The keys whose work isn't done yet. */
   readonly #busy = new Set<string>();
   #hasExplained = false;
 
-  constructor(watched: Watched, keyboard: Keyboard) {
+  constructor(watched: WatchContext, keyboard: Keyboard) {
     const { io, watch } = watched;
     this.#watched = { ...watched, io: aboveBar(io) };
     const onText = (text: string): void => void this.#answer(text).catch((error) => watch.fail(error));
@@ -135,7 +135,7 @@ export class WatchKeys {
   #explainOnce(): void {
     if (this.#hasExplained) return;
     const { io } = this.#watched;
-    io.out(fitted(io, said(io, 'Save a file, or press one of these keys:')));
+    io.out(fitted(io, localize(io, 'Save a file, or press one of these keys:')));
     this.showLine();
     this.#hasExplained = true;
   }
@@ -165,10 +165,10 @@ export class WatchKeys {
 
 function withStep(offerAt: (now: Moment, step: string) => Offer | string): (now: Moment) => Offer | string {
   return (now) =>
-    now.step === undefined ? said(now.io, "This watch isn't at a step.") : offerAt(now, now.step);
+    now.step === undefined ? localize(now.io, "This watch isn't at a step.") : offerAt(now, now.step);
 }
 
-function ask({ tester, watch }: Watched, request: Tester['request']): void {
+function ask({ tester, watch }: WatchContext, request: Tester['request']): void {
   tester.request = request;
   watch.restart();
 }
@@ -179,19 +179,19 @@ function offerHint({ io, lab, hintsRead }: Moment, step: string): Offer | string
   const read = hintsRead.get(step) ?? 0;
   const number = (read % hints.length) + 1;
   const hint = hints[number - 1];
-  if (hint === undefined) return said(io, `Step ${step} has no hints.`);
+  if (hint === undefined) return localize(io, `Step ${step} has no hints.`);
   const act = (): void => {
     hintsRead.set(step, read + 1);
     printHint(io, lab, hint, number);
   };
-  return { label: `${said(io, 'hint')} ${number}/${hints.length}`, act };
+  return { label: `${localize(io, 'hint')} ${number}/${hints.length}`, act };
 }
 
 function offerText({ io, lab, impl }: Moment, step: string): Offer | string {
   if (handoutToPrint(io, lab) === undefined)
-    return said(io, `This copy of Lockstep has no handout for ${lab.id}.`);
+    return localize(io, `This copy of Lockstep has no handout for ${lab.id}.`);
   const act = (): void => printSteps(io, lab, stepsToRead(io, lab, step), findStop(io, impl, step));
-  return { label: said(io, `read step ${step}`), act };
+  return { label: localize(io, `read step ${step}`), act };
 }
 
 async function openPage(io: Io, shown: ShownFailure, signal: AbortSignal): Promise<void> {
@@ -199,9 +199,9 @@ async function openPage(io: Io, shown: ShownFailure, signal: AbortSignal): Promi
   const page =
     shown.page !== undefined && existsSync(shown.page) ? shown.page : await writePage(io, shown, signal);
   if (page === undefined) return;
-  io.out(said(io, `The failure's page: ${shortPath(resolve(page))}`));
+  io.out(localize(io, `The failure's page: ${shortPath(resolve(page))}`));
   if (!(await openInBrowser(resolve(page))))
-    io.out(fitted(io, said(io, "Couldn't start a browser. Open the page yourself.")));
+    io.out(fitted(io, localize(io, "Couldn't start a browser. Open the page yourself.")));
 }
 
 async function writePage(io: Io, shown: ShownFailure, signal: AbortSignal): Promise<string | undefined> {
@@ -217,13 +217,18 @@ async function zoomIn(io: Io, shown: ShownFailure, signal: AbortSignal): Promise
   const failure = shown.failure.trace === null ? await record(io, shown, signal) : shown.failure;
   if (signal.aborted) return;
   const listing = focusIn(failure);
-  if (listing === undefined) return io.out(fitted(io, said(io, 'This failure points to no single node.')));
+  if (listing === undefined)
+    return io.out(fitted(io, localize(io, 'This failure points to no single node.')));
   const run = runAgain(failure, shown.loaded, { signal, listing });
-  const row = await whileSaying(io, `recording ${failure.test.id}`, run);
+  const row = await withStatusMessage(io, `recording ${failure.test.id}`, run);
   if (row !== undefined) showEvents(io, row, listing.window, listing.node);
 }
 
 async function record(io: Io, { failure, loaded }: ShownFailure, signal: AbortSignal): Promise<Failure> {
-  const row = await whileSaying(io, `recording ${failure.test.id}`, runAgain(failure, loaded, { signal }));
+  const row = await withStatusMessage(
+    io,
+    `recording ${failure.test.id}`,
+    runAgain(failure, loaded, { signal }),
+  );
   return (row && makeFailure(row, failure)) ?? failure;
 }

@@ -5,7 +5,7 @@ import { basename, resolve } from 'node:path';
 import { EXIT, UsageError } from '../terminal/exit.ts';
 import { fitted } from '../terminal/fitted.ts';
 import { CODE_CHANGED } from '../terminal/interrupt.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 
 /** Editors save a file in several steps, so we wait until nothing has changed for this long before we start a run. */
 const SETTLE_MS = 120;
@@ -106,7 +106,7 @@ export class Watch {
       await attempt(io, () => work.run(signal));
       if (signal.aborted) continue;
       if (onWaiting === undefined || !hasWaited)
-        io.err(said(io, `Watching ${this.#places.join(', ')}; press Ctrl-C to stop.`));
+        io.err(localize(io, `Watching ${this.#places.join(', ')}; press Ctrl-C to stop.`));
       hasWaited = true;
       onWaiting?.();
       const hasSearched = !signal.aborted && (await attempt(io, () => work.search(signal)));
@@ -153,7 +153,7 @@ export async function attempt<T>(io: Io, work: () => T | Promise<T>): Promise<T 
     return await work();
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    io.err(fitted(io, `lockstep: ${said(io, error.message)}`));
+    io.err(fitted(io, `lockstep: ${localize(io, error.message)}`));
     return undefined;
   }
 }

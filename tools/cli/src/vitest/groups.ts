@@ -1,7 +1,7 @@
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { OwnTests } from '../code/own-tests.ts';
 import { readSteps } from '../labs/handout-order.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 
 /** A part or a step, which becomes a `describe` block. */
 export interface Group {
@@ -31,7 +31,7 @@ export function groupTests(io: Io, lab: LabInfo, own: OwnTests | undefined): Gro
   const groups = parts.map((part): Group => {
     const ids = part.tests.map(({ id }) => id);
     return {
-      name: `Part ${part.id}: ${said(io, part.title)}`,
+      name: `Part ${part.id}: ${localize(io, part.title)}`,
       groups: steps.filter((step) => step.part === part.id && hasTests(step)),
       tests: ids.filter((id) => !inSteps.has(id)),
     };

@@ -1,17 +1,17 @@
 import { ChildKeeper, type Row } from '@lockstep/test-harness/runner';
 import { CHECK_MS } from '../failures/check-fix.ts';
 import { EXIT, UsageError } from '../terminal/exit.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { DEFAULT_SEEDS } from '../terminal/seed-option.ts';
 import { shortPath } from '../terminal/shell.ts';
 import { showLogHint, showTotals } from '../testing/ending.ts';
 import { explainFirst } from '../testing/explaining/failures.ts';
 import { recordTested } from '../testing/steps/record.ts';
-import { showUnwrittenLayer } from '../testing/steps/next-step.ts';
+import { showUnimplementedLayer } from '../testing/steps/next-step.ts';
 import { prepareSuite, type SuiteRun } from '../testing/plan/prepare.ts';
 import { withKnownFailures } from '../testing/searching/repeat-known.ts';
 import { requestOf, type TestFlags } from '../testing/plan/request.ts';
-import { testOnce, type Tested } from '../testing/results/results.ts';
+import { testOnce, type SuiteOutcome } from '../testing/results/results.ts';
 import { runsOf } from '../testing/running/run-suite.ts';
 import { makeReport } from '../testing/report/suite-report.ts';
 import { describeUnexplained } from '../testing/report/suite-table.ts';
@@ -30,7 +30,7 @@ export class LabRun {
   readonly #keepers: readonly ChildKeeper[];
   /** The child process that records failures. */
   readonly #recorder = new ChildKeeper();
-  readonly #finished: Tested[] = [];
+  readonly #finished: SuiteOutcome[] = [];
   /** As in `lockstep test`, all tests share the time for checking fixes. */
   #checkMsLeft = CHECK_MS;
   #isCancelled = false;
@@ -87,7 +87,7 @@ export class LabRun {
       await explainFirst(io, tested, signal);
       if (tested.failures.length === 0) lines.push(...describeUnexplained(io, tested.report.tests));
       if (tested.rows.length === 0) showLostTests(io, suite.base.earlier);
-      await showUnwrittenLayer(io, tested);
+      await showUnimplementedLayer(io, tested);
       return this.#repeatKnownFailures(io, id, tested, signal);
     });
     this.#finished.push(whole);
@@ -108,8 +108,13 @@ export class LabRun {
     return this.#finished.flatMap(({ rows }) => rows).filter(({ test }) => own.has(test) === own.has(id));
   }
 
-  async #repeatKnownFailures(io: Io, id: string, tested: Tested, signal: AbortSignal): Promise<Tested> {
-    const notice = said(io, `${id} failed before, so Lockstep tries more seeds to check your fix.`);
+  async #repeatKnownFailures(
+    io: Io,
+    id: string,
+    tested: SuiteOutcome,
+    signal: AbortSignal,
+  ): Promise<SuiteOutcome> {
+    const notice = localize(io, `${id} failed before, so Lockstep tries more seeds to check your fix.`);
     const timer = setTimeout(() => process.stdout.write(`${notice}\n`), NOTICE_AFTER_MS);
     const beganMs = performance.now();
     try {
@@ -151,7 +156,8 @@ export class LabRun {
 /** Names the tests that made the runner skip this one. vitest prints their reports far above. */
 function showLostTests(io: Io, earlier: readonly Row[]): void {
   const lost = new Set(earlier.filter(({ traceHash }) => traceHash === '').map(({ test }) => test));
-  if (lost.size > 0) io.out(said(io, `First fix the tests that hung or crashed: ${[...lost].join(', ')}`));
+  if (lost.size > 0)
+    io.out(localize(io, `First fix the tests that hung or crashed: ${[...lost].join(', ')}`));
 }
 
 /** Returns the suite with only one of its tests. */
@@ -180,7 +186,7 @@ async function withPlainErrors<T>(target: Target, work: () => Promise<T>): Promi
     return await work();
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const message = said(ioInto([], target), error.message);
+    const message = localize(ioInto([], target), error.message);
     throw new ReportError(message, framesIn(message));
   }
 }

@@ -1,5 +1,5 @@
 import { EXIT } from '../terminal/exit.ts';
-import { said } from '../terminal/io.ts';
+import { localize } from '../terminal/io.ts';
 import { ioInto } from './target.ts';
 
 /** The hooks of a vitest reporter that we use. */
@@ -26,7 +26,7 @@ export function noTestRan(currentPattern: () => RegExp | undefined): Reporter {
       if (files.length === 0) return;
       const io = ioInto([], { columns: undefined });
       console.error(
-        said(io, `No test matches "${pattern}". Try a name such as "Part A:", "step 1:" or a test's id.`),
+        localize(io, `No test matches "${pattern}". Try a name such as "Part A:", "step 1:" or a test's id.`),
       );
       process.exitCode = EXIT.failed;
     },

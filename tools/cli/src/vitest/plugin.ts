@@ -6,10 +6,10 @@ import { basename, dirname, join } from 'node:path';
 import { loadOwnTests } from '../code/own-tests.ts';
 import { LAB_TEST_FILE } from '../labs/vitest-files.ts';
 import { UsageError } from '../terminal/exit.ts';
-import { said, type Io } from '../terminal/io.ts';
+import { localize, type Io } from '../terminal/io.ts';
 import { groupTests } from './groups.ts';
 import { noTestRan } from './no-test-ran.ts';
-import { Restarter, type Watching } from './restart.ts';
+import { Restarter, type WatchingVitest } from './restart.ts';
 import { isSource, literalGlob, slashed, sourceGlobs, sourceRoots, sourcesIn } from './sources.ts';
 import { ioInto, loadLab, type Target } from './target.ts';
 import { brokenOwnTestsCode, failingCode, testFileCode } from './test-file.ts';
@@ -29,7 +29,7 @@ interface PluginContext {
 }
 
 /** The part of a running vitest that we use. */
-interface Vitest extends Watching {
+interface Vitest extends WatchingVitest {
   readonly config: {
     readonly watch: boolean;
     forceRerunTriggers: readonly string[];
@@ -99,7 +99,7 @@ export function labTestsPlugin(program: string, lab: string, layers: readonly st
         return await codeOfTests(io, program, target, (await loadLab(target)).lab);
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;
-        return failingCode(said(io, error.message));
+        return failingCode(localize(io, error.message));
       }
     },
   };
@@ -112,7 +112,7 @@ async function codeOfTests(io: Io, program: string, target: Target, lab: LabInfo
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const graded = testFileCode(program, target, groupTests(io, lab, undefined));
-    return `${graded}\n${brokenOwnTestsCode(said(io, error.message))}`;
+    return `${graded}\n${brokenOwnTestsCode(localize(io, error.message))}`;
   }
 }
 

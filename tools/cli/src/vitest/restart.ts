@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { LAB_TEST_FILE } from '../labs/vitest-files.ts';
 
 /** The part of a watching vitest that we use. */
-export interface Watching {
+export interface WatchingVitest {
   readonly vite: { readonly watcher: EventEmitter };
   cancelCurrentRun(reason: string): Promise<void>;
 }
@@ -15,7 +15,7 @@ interface TestFile {
 
 /** A vitest reporter that restarts the current run after a save. vitest would first finish it on the old code. */
 export class Restarter {
-  readonly #vitest: Watching;
+  readonly #vitest: WatchingVitest;
   /** The test files of the current run. */
   #files: readonly TestFile[] = [];
   /** A worker misses a cancellation that arrives before its tests begin. */
@@ -24,7 +24,7 @@ export class Restarter {
   #isCancelled = false;
   #isStale = false;
 
-  constructor(vitest: Watching) {
+  constructor(vitest: WatchingVitest) {
     this.#vitest = vitest;
   }
 

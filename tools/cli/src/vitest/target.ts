@@ -2,7 +2,7 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import { engine } from '@lockstep/runs';
 import { usableLabs, findLab } from '../labs/choose.ts';
 import { languageOf } from '../language/language.ts';
-import { speech } from '../language/translate.ts';
+import { localizerFor } from '../language/translate.ts';
 import { processIo, type Io } from '../terminal/io.ts';
 
 /** The code that vitest tests. This is plain data, because it travels from vitest's main process to a worker. */
@@ -35,5 +35,5 @@ export function ioInto(lines: string[], { columns }: Pick<Target, 'columns'>): I
     stdout: { write: () => undefined, isTTY: columns !== undefined, columns },
     stderr: { write: () => undefined },
   });
-  return { ...plain, ...speech(languageOf(process.env)), out: (text) => void lines.push(text) };
+  return { ...plain, ...localizerFor(languageOf(process.env)), out: (text) => void lines.push(text) };
 }

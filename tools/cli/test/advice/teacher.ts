@@ -9,7 +9,7 @@ import { cli, term } from '../teacher/quick-courses.ts';
 import { CLASS, GRADE, type Script, type Step } from './steps.ts';
 
 // `quick-courses.ts` has reset the modules, and we need the copies that its command line uses.
-const { BadGrading, NothingToGrade, readResults } = await import('@lockstep/grader');
+const { GradingError, NothingToGrade, readResults } = await import('@lockstep/grader');
 const { engine, testsOf } = await import('@lockstep/runs');
 const { makeRow } = await import('../../../grader/test/helpers.ts');
 const { UsageError } = await import('../../src/terminal/exit.ts');
@@ -17,7 +17,7 @@ const BASELINE = '../../src/grading/baseline.ts';
 const baseline = await import('../../src/grading/baseline.ts');
 
 /** The errors that stop a command. */
-export const STOPS = [BadGrading, NothingToGrade, UsageError];
+export const STOPS = [GradingError, NothingToGrade, UsageError];
 
 const reached = term.labs.flatMap(testsOf).flatMap(({ situations }) => Object.keys(situations));
 

@@ -2,7 +2,7 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
-import { speech } from '../../src/language/translate.ts';
+import { localizerFor } from '../../src/language/translate.ts';
 import { makeFolder, quietIo, writeFiles } from '../run-cli.ts';
 
 const ROOT_MODULE = '../../src/terminal/root.ts';
@@ -79,7 +79,7 @@ describe('a reader of Chinese', () => {
       'node_modules/lockstep/originals/labs/toy/README.zh-CN.md': CHINESE,
     });
     const { io, said } = quietIo();
-    printSteps({ ...io, ...speech('zh-CN') }, lab, readSteps(lab, 'zh-CN'));
+    printSteps({ ...io, ...localizerFor('zh-CN') }, lab, readSteps(lab, 'zh-CN'));
     return said.join(' ');
   }
 

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { ReplicaGroup } from '../messages.ts';
 import type { Position } from './recorder.ts';
-import type { BackupRpc, Pin, Sighting } from './service.ts';
+import type { BackupRpc, Pin, ReportedPosition } from './service.ts';
 
 /** The recording of one group. */
 export interface GroupPin extends Pin {
@@ -36,7 +36,7 @@ const PIN_WITHIN = { timeoutMs: 10_000 };
 const PAUSE_MS = 200;
 const ATTEMPTS = 40;
 
-type Sightings = ReadonlyMap<NodeId, Sighting>;
+type Sightings = ReadonlyMap<NodeId, ReportedPosition>;
 
 /**
  * Pins a consistent cut of a cluster. The cut contains every acknowledged write. To clients, it looks like the state

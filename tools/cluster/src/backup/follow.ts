@@ -8,7 +8,7 @@ import { lockFolder, MANIFEST, removeUnfinished } from '../folder-lock.ts';
 import { ClusterRefused, type ClientAddress } from '../messages.ts';
 import type { BackupOffer } from './command.ts';
 import type { BackupHeader } from './header.ts';
-import { grantFounding } from './founding.ts';
+import { allowBootstrap } from './bootstrap.ts';
 import { hasReceipts, lineageOf } from './lineage.ts';
 import { continues, findParts, isWhole, partFile, removePartsBefore, type Parts } from './parts.ts';
 import { BackupSource } from './take.ts';
@@ -48,7 +48,7 @@ export async function followCluster(options: FollowOptions): Promise<void> {
     if (existsSync(join(data, MANIFEST)))
       throw new ClusterRefused(`A cluster has already run in ${data}: choose another folder with --data.`);
     await removeUnfinished(data);
-    grantFounding(data);
+    allowBootstrap(data);
     let parts = await findParts(data);
     // With a series of its own, the standby also notices a machine that returns to a snapshot of its memory.
     const series = randomUUID();
@@ -131,7 +131,7 @@ function keepCopy(data: string, { files, next }: Parts): string {
   writeFolder(
     folder,
     (unfinished) => {
-      grantFounding(unfinished);
+      allowBootstrap(unfinished);
       for (const file of files) copyWhole(file, join(unfinished, basename(file)), { isPrivate: true });
     },
     { isPrivate: true },

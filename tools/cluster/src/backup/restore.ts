@@ -6,7 +6,7 @@ import { lockFolder, removeUnfinished } from '../folder-lock.ts';
 import { ClusterRefused, type BackupKind } from '../messages.ts';
 import { UNFINISHED_PART } from '../migrations/unfinished-first-part.ts';
 import { checkBackup } from './file.ts';
-import { FOUNDING_FILE, grantFounding } from './founding.ts';
+import { BOOTSTRAP_FILE, allowBootstrap } from './bootstrap.ts';
 import type { BackupHeader } from './header.ts';
 import { isWhole, partFile, type Parts } from './parts.ts';
 
@@ -23,7 +23,7 @@ export async function restoreBackup(file: string, data: string): Promise<BackupH
   if (existsSync(data)) await demandNoData(data);
   await using _lock = await lockFolder(data);
   await demandNoData(data);
-  grantFounding(data);
+  allowBootstrap(data);
   await removeUnfinished(data);
   return await copyBackup(file, data);
 }
@@ -31,7 +31,7 @@ export async function restoreBackup(file: string, data: string): Promise<BackupH
 /** Accepts an empty folder, and what an interrupted restore has left. */
 async function demandNoData(data: string): Promise<void> {
   const isLeftover = (name: string): boolean =>
-    isTemporaryName(name) || isLockName(name) || name === FOUNDING_FILE || name === UNFINISHED_PART;
+    isTemporaryName(name) || isLockName(name) || name === BOOTSTRAP_FILE || name === UNFINISHED_PART;
   if (!(await readdir(data)).every(isLeftover))
     throw new ClusterRefused(`${data} is not empty: choose another folder with --data.`);
 }
@@ -49,7 +49,7 @@ async function copyBackup(file: string, data: string): Promise<BackupHeader> {
 }
 
 /** The backup that a folder was restored from. */
-export interface Restored {
+export interface RestoredBackup {
   /** The backup files in order. Empty if the folder wasn't restored. */
   readonly files: readonly string[];
   /** Identifies the first backup. The id is the same in every folder that the backup is restored to. */
@@ -65,7 +65,11 @@ export interface Restored {
  *
  * @throws {@link ClusterRefused} if they come from a different system.
  */
-export function checkRestored(folder: string, { files, first, last }: Parts, kind: BackupKind): Restored {
+export function checkRestored(
+  folder: string,
+  { files, first, last }: Parts,
+  kind: BackupKind,
+): RestoredBackup {
   const groups = last?.groups.map(({ group }) => group) ?? [];
   const id = first === undefined ? undefined : `${first.history} ${first.taken}`;
   if (last === undefined || describe(last.kind) === describe(kind)) return { files, id, groups, last };

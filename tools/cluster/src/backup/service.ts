@@ -8,7 +8,7 @@ import type { Position, Recorder } from './recorder.ts';
  * A server's log position, and the id of the boot that reported it. After a restart, the server may be further
  * behind.
  */
-export interface Sighting extends Position {
+export interface ReportedPosition extends Position {
   readonly boot: string;
 }
 
@@ -30,13 +30,13 @@ export interface PinRequest {
 
 /** The methods that each server offers for backups. */
 export interface BackupRpc {
-  look(): Sighting;
+  look(): ReportedPosition;
   /**
    * Pauses the service until {@link release}, or for {@link HOLD_MS}. Returns `undefined` if another backup holds it.
    *
    * @param hold identifies this backup.
    */
-  hold(hold: string): Sighting | undefined;
+  hold(hold: string): ReportedPosition | undefined;
   release(hold: string): void;
   /** Keeps a recording for the reader. Returns `undefined` if the hold has ended. */
   pin(request: PinRequest): Pin | undefined;
@@ -66,7 +66,7 @@ export function serveBackups(host: Host, recorder: Recorder, receipts?: Receipts
   };
   expire();
   let held: string | undefined;
-  const look = (): Sighting => ({ ...recorder.position, boot });
+  const look = (): ReportedPosition => ({ ...recorder.position, boot });
   const release = (hold: string): void => {
     if (held !== hold) return;
     held = undefined;

@@ -20,13 +20,13 @@ const OUTDATED = 'outdated';
 const BEHIND = 'behind';
 
 /** Returns the peers that have seen later writes of a disk, unless a majority has overruled them. */
-export function readBehind(directory: string): NodeId[] {
+export function readPeersAhead(directory: string): NodeId[] {
   const file = join(directory, BEHIND);
   return existsSync(file) ? (readFileSync(file, 'utf8').match(/.+/g) ?? []) : [];
 }
 
-/** Sets the result of {@link readBehind}. */
-export function storeBehind(directory: string, peers: readonly NodeId[]): void {
+/** Sets the result of {@link readPeersAhead}. */
+export function storePeersAhead(directory: string, peers: readonly NodeId[]): void {
   const file = join(directory, BEHIND);
   if (peers.length === 0) rmSync(file, { force: true });
   else writeWhole(file, peers.join('\n'), { isPrivate: true });

@@ -30,13 +30,13 @@ export interface View {
 }
 
 /** What a server has learned from a peer's last answer. */
-export interface Meeting extends View {
+export interface PeerReport extends View {
   /** The peer's own views. Absent if its disk is empty, and so has no say. */
   readonly views?: Readonly<Record<NodeId, View | undefined>> | undefined;
 }
 
 /** The last meeting with each peer that has answered. */
-export type Meetings = ReadonlyMap<NodeId, Meeting>;
+export type PeerReports = ReadonlyMap<NodeId, PeerReport>;
 
 /** Why a server has paused its log. */
 export interface Dispute {
@@ -51,11 +51,11 @@ export interface Dispute {
 }
 
 /** Judges one server's disputes by what its peers have reported. */
-export class Jury {
+export class DisputeResolver {
   readonly #peers: readonly NodeId[];
-  readonly #meetings: Meetings;
+  readonly #meetings: PeerReports;
 
-  constructor(peers: readonly NodeId[], meetings: Meetings) {
+  constructor(peers: readonly NodeId[], meetings: PeerReports) {
     this.#peers = peers;
     this.#meetings = meetings;
   }

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { ClusterRefused, type Recovery } from '../messages.ts';
 import { exchangeMarks, type MarkOptions } from './marks.ts';
-import type { Answer, Demand, Roster } from './roster.ts';
+import type { ServerState, DiskRecoveryRequest, Roster } from './roster.ts';
 
 const ASK_AGAIN_MS = 200;
 
@@ -13,7 +13,7 @@ export interface JoinOptions extends MarkOptions {
   readonly shutOut: (by: NodeId) => void;
 }
 
-type Answers = ReadonlyMap<NodeId, Answer | undefined>;
+type Answers = ReadonlyMap<NodeId, ServerState | undefined>;
 
 /**
  * Resolves once this server may start its log.
@@ -53,10 +53,10 @@ async function isFirstDisk(roster: Roster, { peers, mayFound, report }: JoinOpti
  */
 async function rejoin(roster: Roster, { peers, report }: JoinOptions): Promise<void> {
   const { id, clock } = roster.host;
-  const listOf = (disks: Answer['disks'] = {}): string => [id, ...peers].map((one) => disks[one]).join();
+  const listOf = (disks: ServerState['disks'] = {}): string => [id, ...peers].map((one) => disks[one]).join();
   let before: Answers | undefined;
   let agreed: { readonly list: string; readonly lastTerm: number } | undefined;
-  const demand = (peer: NodeId): Demand =>
+  const demand = (peer: NodeId): DiskRecoveryRequest =>
     before === undefined ? {} : { replaces: before.get(peer)?.disks[id], lastTerm: agreed?.lastTerm };
   report({ step: 'lost' });
   for (; ; await clock.sleep(ASK_AGAIN_MS)) {
@@ -87,7 +87,7 @@ function obstacleIn({ host, setup }: Roster, answers: Answers): Recovery | undef
         `${peer} runs ${answer.setup}, but ${host.id} would run ${setup}. Start it in a new folder, with ` +
           'the same options as the others.',
       );
-  const those = (is: (answer: Answer | undefined) => boolean): NodeId[] =>
+  const those = (is: (answer: ServerState | undefined) => boolean): NodeId[] =>
     [...answers].filter(([, answer]) => is(answer)).map(([peer]) => peer);
   const empty = [host.id, ...those((answer) => answer?.state === 'lost' || answer?.state === 'new')];
   if (2 * empty.length > answers.size) return { step: 'majority', servers: empty };
@@ -106,7 +106,7 @@ async function introduce(roster: Roster, peer: NodeId, { shutOut }: JoinOptions)
 }
 
 /** An old copy or a clone may know another disk too. Its log runs only once it has looked for disputes. */
-function isUndisputed({ log, views = {} }: Answer): boolean {
+function isUndisputed({ log, views = {} }: ServerState): boolean {
   const relations = Object.values(views).map(({ relation }) => relation);
   return log !== undefined && !relations.includes('behind') && !relations.includes('forked');
 }
@@ -114,7 +114,7 @@ function isUndisputed({ log, views = {} }: Answer): boolean {
 async function greetAll(
   roster: Roster,
   peers: readonly NodeId[],
-  demand: (peer: NodeId) => Demand,
+  demand: (peer: NodeId) => DiskRecoveryRequest,
 ): Promise<Answers> {
   return new Map(
     await Promise.all(peers.map(async (id) => [id, await roster.greet(id, demand(id))] as const)),

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Recovery } from '../messages.ts';
-import { Jury, type Meeting, type Relation } from './disputes.ts';
-import type { Answer, Mark, Roster } from './roster.ts';
+import { DisputeResolver, type PeerReport, type Relation } from './disputes.ts';
+import type { ServerState, Mark, Roster } from './roster.ts';
 
 /*
  * An old copy of a disk has the right id, so the peers also remember how far each disk has come.
@@ -50,7 +50,7 @@ export async function exchangeMarks(roster: Roster, { peers, report, copies }: M
 class Exchange {
   readonly #roster: Roster;
   readonly #options: Required<MarkOptions>;
-  readonly #meetings = new Map<NodeId, Meeting>();
+  readonly #meetings = new Map<NodeId, PeerReport>();
   /** The last mark that each peer has seen of this disk. */
   readonly #seenBy = new Map<NodeId, Mark>();
   /** The number of the log's writes that each peer's mark covers. */
@@ -117,7 +117,7 @@ class Exchange {
     return relation === 'fits';
   }
 
-  #relationTo(peer: NodeId, answer: Answer, seen: Mark): Relation {
+  #relationTo(peer: NodeId, answer: ServerState, seen: Mark): Relation {
     const roster = this.#roster;
     const isAccepted = answer.disks[roster.host.id] === roster.own;
     const isBehind = isAccepted && !roster.hasMark(peer, seen);
@@ -134,7 +134,7 @@ class Exchange {
   #judge(): void {
     const { peers, copies } = this.#options;
     const { checkedBy } = this.#roster;
-    const jury = new Jury(peers, this.#meetings);
+    const jury = new DisputeResolver(peers, this.#meetings);
     const objection = this.#isMovedIn ? jury.disputeOfMovedIn() : undefined;
     if (this.#isMovedIn && objection === undefined) copies.adopt?.();
     this.#isMovedIn = objection !== undefined;

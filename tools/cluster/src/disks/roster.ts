@@ -14,7 +14,7 @@ export interface LogStatus {
 }
 
 /** What a server that has lost its disk can ask of a peer. */
-export interface Demand {
+export interface DiskRecoveryRequest {
   /** Accept the caller's disk instead of this one. Naming it makes a late request from an earlier disk harmless. */
   readonly replaces?: string | undefined;
   /** A leader of this term or an earlier one must give way. */
@@ -22,7 +22,7 @@ export interface Demand {
 }
 
 /** A server's state at one moment. */
-export interface Answer {
+export interface ServerState {
   /** The disk that it accepts for each server, including its own. */
   readonly disks: Readonly<Record<NodeId, string | undefined>>;
   readonly state: DiskState;
@@ -49,7 +49,7 @@ export interface Mark {
 }
 
 /** What a server tells a peer about its disk. */
-export interface Greeting extends Demand {
+export interface DiskHandshake extends DiskRecoveryRequest {
   readonly disk: string;
   /** The last mark that the caller has seen of the peer's disk. */
   readonly seen?: Mark;
@@ -62,7 +62,7 @@ export interface Greeting extends Demand {
 
 /** The RPCs that the servers of a group use to track each other's disks. */
 export interface DisksRpc {
-  greet(request: Greeting): Answer;
+  greet(request: DiskHandshake): ServerState;
   /** The id of a server's disk, if this server knows it. */
   diskOf(server: NodeId): string | undefined;
   /** Returns the cluster's unique id. If the server has no id yet, it adopts the proposed one. */
@@ -139,7 +139,7 @@ export class Roster {
     if (own === undefined) await this.become(state);
     else this.#state = own.isLost === true ? 'lost' : own.isKnown ? 'member' : 'new';
     serve({
-      greet: (request: Greeting, { from }: CallContext) => this.#answer(from, request),
+      greet: (request: DiskHandshake, { from }: CallContext) => this.#answer(from, request),
       identity: async (proposal?: string): Promise<string | undefined> => {
         const known = await disk.read<string>(IDENTITY);
         if (known === undefined && proposal !== undefined) await disk.write({ [IDENTITY]: proposal });
@@ -197,7 +197,7 @@ export class Roster {
    *
    * @param after shows the peer the mark that this boot has raised, as the successor of this one.
    */
-  async greet(id: NodeId, demand: Demand = {}, after?: Mark): Promise<Answer | undefined> {
+  async greet(id: NodeId, demand: DiskRecoveryRequest = {}, after?: Mark): Promise<ServerState | undefined> {
     const peer = this.host.peer<DisksRpc>(id);
     const before = this.disks.get(id);
     const shown = after && { mark: this.markFor(id), boot: this.#boot, after };
@@ -210,7 +210,7 @@ export class Roster {
     return answer;
   }
 
-  async #answer(from: NodeId, greeting: Greeting): Promise<Answer> {
+  async #answer(from: NodeId, greeting: DiskHandshake): Promise<ServerState> {
     const { disk, seen, replaces, lastTerm } = greeting;
     this.#accept(from, disk, replaces);
     const lacksMark = seen !== undefined && !this.hasMark(from, seen);
@@ -242,7 +242,7 @@ export class Roster {
     return named?.count === count ? named : { count };
   }
 
-  #noteMark({ disk, mark = 0, boot, after }: Greeting): void {
+  #noteMark({ disk, mark = 0, boot, after }: DiskHandshake): void {
     const seen = this.#seenOf(disk);
     const follows = after === undefined || (after.count === seen.count && after.boot === seen.boot);
     if (mark <= seen.count || !follows) return;

@@ -1,5 +1,5 @@
 import { SHARDS, type Host } from '@lockstep/api';
-import type { FrontEndSettings, News, ReplicaGroup, Sharding } from '../messages.ts';
+import type { FrontEndSettings, ChildMessage, ReplicaGroup, Sharding } from '../messages.ts';
 import { RedisError, Status, type Reply } from '../redis/reply.ts';
 import { askLeader, usedBy, type ServerStatus, type StatusRequest } from '../status.ts';
 import { configure } from './configure.ts';
@@ -23,7 +23,7 @@ export interface GroupChangesParts {
   readonly settings: FrontEndSettings;
   readonly sharding: Sharding;
   readonly shards: Shards;
-  readonly send: (news: News) => void;
+  readonly send: (news: ChildMessage) => void;
 }
 
 /** Adds and removes the groups of a running store, one at a time. It uses only the lab's contract. */

@@ -21,7 +21,7 @@ export interface Membership {
 const FILE = 'groups.json';
 
 /** The groups of a new store. */
-export function founding(count: number): Membership {
+export function initialMembership(count: number): Membership {
   return { founded: count, members: Array.from({ length: count }, (_, n) => n + 1), highest: count };
 }
 

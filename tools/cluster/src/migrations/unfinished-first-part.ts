@@ -1,6 +1,6 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { grantFounding } from '../backup/founding.ts';
+import { allowBootstrap } from '../backup/bootstrap.ts';
 
 /** The file that 1.9.0 wrote a folder's first backup to, before it renamed it. */
 export const UNFINISHED_PART = 'restored-000000001.backup.unfinished';
@@ -11,6 +11,6 @@ export const UNFINISHED_PART = 'restored-000000001.backup.unfinished';
  */
 export function markUnfinishedRestore(folder: string): void {
   if (!existsSync(join(folder, UNFINISHED_PART))) return;
-  grantFounding(folder);
+  allowBootstrap(folder);
   rmSync(join(folder, UNFINISHED_PART));
 }

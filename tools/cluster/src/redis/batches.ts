@@ -6,7 +6,7 @@ import type { Reply } from './reply.ts';
 import { eachOf, inSteps } from './steps.ts';
 import { OutOfMemory, toError } from './store.ts';
 import { keysOf } from './string-commands.ts';
-import type { Sent } from './string-commands.ts';
+import type { SentStringCommand } from './string-commands.ts';
 
 /** The most keys in a batch. Atomic work pauses the servers, so it must stay short. */
 export const BATCH_KEYS = 256;
@@ -15,38 +15,38 @@ export const BATCH_KEYS = 256;
 const BATCH_BYTES = 65_536;
 
 /** Runs a batch atomically. Resolves with undefined if it had no effect, because of a conflict or long values. */
-export type Attempt = (batch: readonly Sent[]) => Promise<readonly Reply[] | undefined>;
+export type Attempt = (batch: readonly SentStringCommand[]) => Promise<readonly Reply[] | undefined>;
 
 /** How a store runs batches. */
 export interface BatchRunner {
   /** True if a command can share a batch with commands on other keys. */
-  canShare(sent: Sent): boolean;
+  canShare(sent: SentStringCommand): boolean;
   /** A batch of one command can't be split, so it must get its reply. */
   readonly attempt: Attempt;
 }
 
 interface Batch {
-  readonly commands: Sent[];
+  readonly commands: SentStringCommand[];
   readonly keys: Set<string>;
   bytes: number;
   canShare: boolean;
 }
 
 /** Runs pipelined commands in their order, and returns the replies. The promises never reject. */
-export function inBatches(commands: readonly Sent[], runner: BatchRunner): Promise<Reply>[] {
+export function inBatches(commands: readonly SentStringCommand[], runner: BatchRunner): Promise<Reply>[] {
   return runInOrder(toBatches(commands, runner), runner);
 }
 
 /** Returns true if commands are within the limits of one batch. */
-export function isSmall(commands: readonly Sent[]): boolean {
+export function isSmall(commands: readonly SentStringCommand[]): boolean {
   return keysOf(commands).length <= BATCH_KEYS && bytesOf(commands) <= BATCH_BYTES;
 }
 
-function bytesOf(commands: readonly Sent[]): number {
+function bytesOf(commands: readonly SentStringCommand[]): number {
   return commands.flatMap(({ args }) => args).reduce((sum, { length }) => sum + length, 0);
 }
 
-function toBatches(commands: readonly Sent[], runner: BatchRunner): Sent[][] {
+function toBatches(commands: readonly SentStringCommand[], runner: BatchRunner): SentStringCommand[][] {
   const batches: Batch[] = [];
   for (const sent of commands) {
     const own = {
@@ -77,14 +77,17 @@ function join(batch: Batch, next: Batch): void {
   batch.canShare &&= next.canShare;
 }
 
-function runInOrder(batches: readonly (readonly Sent[])[], runner: BatchRunner): Promise<Reply>[] {
+function runInOrder(
+  batches: readonly (readonly SentStringCommand[])[],
+  runner: BatchRunner,
+): Promise<Reply>[] {
   const steps = batches.map((commands) => ({ commands }));
   return inSteps(steps, ({ commands }) => eachOf(commands, answer(commands, runner)));
 }
 
 /** A batch that can't run as a whole runs in halves. Retrying it instead could lose to other clients forever. */
 async function answer(
-  batch: readonly Sent[],
+  batch: readonly SentStringCommand[],
   runner: BatchRunner,
 ): Promise<readonly (Reply | Promise<Reply>)[]> {
   try {

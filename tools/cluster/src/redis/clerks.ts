@@ -2,7 +2,7 @@
 export const REQUEST_TIMEOUT_MS = 10_000;
 
 /** Thrown when a request times out. A write may still take effect. */
-export class Unanswered extends Error {
+export class RequestTimeoutError extends Error {
   override readonly name = 'Unanswered';
 }
 
@@ -43,14 +43,14 @@ export class Clerks<Clerk> {
     return test(this.#use().clerk);
   }
 
-  /** Rejects with {@link Unanswered} on a timeout. */
+  /** Rejects with {@link RequestTimeoutError} on a timeout. */
   async ask<T>(request: (clerk: Clerk) => Promise<T>): Promise<T> {
     const used = this.#use();
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<never>((_, reject) => {
       const giveUp = (): void => {
         if (this.#current === used) this.#current = undefined;
-        reject(new Unanswered('the servers are not responding'));
+        reject(new RequestTimeoutError('the servers are not responding'));
       };
       timer = setTimeout(() => (timer = setTimeout(giveUp, this.#graceMs())), this.#patienceMs);
     });

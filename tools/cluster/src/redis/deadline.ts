@@ -2,7 +2,7 @@
  * A client that gets no reply in time sends its commands again, and we can't tell a copy from a new command. So we
  * answer a write before that, even if the answer is an error, and start no write that the client may have given up on.
  */
-import { Unanswered } from './clerks.ts';
+import { RequestTimeoutError } from './clerks.ts';
 
 /** By default, redis-py and go-redis wait five seconds for a reply. */
 export const REPLY_WITHIN_MS = 4_000;
@@ -41,13 +41,13 @@ export class Deadline {
     if (!this.hasPassed) this.#replyBy = Infinity;
   }
 
-  /** Rejects with {@link Unanswered} if the deadline passes first. That doesn't stop the work. */
+  /** Rejects with {@link RequestTimeoutError} if the deadline passes first. That doesn't stop the work. */
   async race<T>(work: Promise<T>): Promise<T> {
     const late = Promise.withResolvers<never>();
     let timer: NodeJS.Timeout | undefined;
     // Each reply moves the deadline, so look again when the timer fires.
     const watch = (): void => {
-      if (this.hasPassed) late.reject(new Unanswered('the deadline has passed'));
+      if (this.hasPassed) late.reject(new RequestTimeoutError('the deadline has passed'));
       else timer = setTimeout(watch, Math.min(this.#leftMs, PIPELINE_WITHIN_MS));
     };
     watch();
@@ -60,17 +60,17 @@ export class Deadline {
 }
 
 /** Work that a client may be waiting for. */
-export interface Timed {
+export interface WithDeadline {
   /** Absent if the client's pipeline has no write, so that sending it again does no harm. */
   readonly deadline?: Deadline | undefined;
 }
 
 /** True if the client of one of these commands may have given up on it. */
-export function isOverdue(commands: readonly Timed[]): boolean {
+export function isOverdue(commands: readonly WithDeadline[]): boolean {
   return commands.some(({ deadline }) => deadline?.hasPassed);
 }
 
-/** Throws {@link Unanswered} if the commands are overdue. Call this right before their write is sent. */
-export function checkInTime(commands: readonly Timed[]): void {
-  if (isOverdue(commands)) throw new Unanswered('the deadline has passed');
+/** Throws {@link RequestTimeoutError} if the commands are overdue. Call this right before their write is sent. */
+export function checkInTime(commands: readonly WithDeadline[]): void {
+  if (isOverdue(commands)) throw new RequestTimeoutError('the deadline has passed');
 }

@@ -4,7 +4,7 @@ import type { AddressInfo, Server, Socket } from 'node:net';
 import type { Deadline } from './deadline.ts';
 import { Inbox } from './inbox.ts';
 import { MAX_CLIENTS, MAX_LINE_BYTES, MAX_REQUEST_BYTES } from './limits.ts';
-import { Pulse } from './pulse.ts';
+import { InputAgeTracker } from './input-age.ts';
 import { encodeReply } from './reply.ts';
 import { RequestReader } from './request-reader.ts';
 import { Session } from './session.ts';
@@ -28,7 +28,7 @@ export class FrontEnd {
   readonly #maxClients: number;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
-  readonly #pulse = new Pulse();
+  readonly #pulse = new InputAgeTracker();
   #sessions = 0;
   /** The number of commands answered. */
   answered = 0;

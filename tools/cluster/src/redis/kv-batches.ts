@@ -1,6 +1,6 @@
 import type { KvClerk, KvEntry, ShardWrite, TransactionOutcome } from '@lockstep/api';
 import type { Clerks } from './clerks.ts';
-import type { Transactions } from './several-keys.ts';
+import type { Transactions } from './multi-key.ts';
 
 /** What our clerk has beyond the lab's contract. `libs/kv/src/batch.ts` explains the operations. */
 export interface BatchingClerk extends KvClerk {

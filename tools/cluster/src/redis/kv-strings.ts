@@ -5,13 +5,13 @@ import { KeyQueues } from './key-queues.ts';
 import { KvBatches } from './kv-batches.ts';
 import type { BatchingClerk } from './kv-batches.ts';
 import { MAX_STRING_BYTES } from './limits.ts';
-import { OneKey } from './one-key.ts';
+import { SingleKeyExecutor } from './single-key.ts';
 import { RedisError } from './reply.ts';
 import type { Reply } from './reply.ts';
-import { SeveralKeys } from './several-keys.ts';
+import { MultiKeyExecutor } from './multi-key.ts';
 import type { Admit, Store } from './store.ts';
 import { keysOf, STRING_COMMANDS } from './string-commands.ts';
-import type { Sent, StringCommand } from './string-commands.ts';
+import type { SentStringCommand, StringCommand } from './string-commands.ts';
 
 /** Without batches, this many keys of one command are in flight. Other clients' requests queue behind no more. */
 const KEYS_IN_FLIGHT = 64;
@@ -27,8 +27,8 @@ export class KvStrings implements Store<StringCommand> {
   readonly commands = STRING_COMMANDS;
   readonly #admit: Admit;
   readonly #batches: KvBatches;
-  readonly #oneKey: OneKey;
-  readonly #severalKeys: SeveralKeys;
+  readonly #oneKey: SingleKeyExecutor;
+  readonly #severalKeys: MultiKeyExecutor;
 
   /** @param isUpgraded returns true once every server can apply a batch. */
   constructor(
@@ -39,11 +39,11 @@ export class KvStrings implements Store<StringCommand> {
     const queues = new KeyQueues();
     this.#admit = admit;
     this.#batches = new KvBatches(clerks, isUpgraded);
-    this.#oneKey = new OneKey(clerks, admit, queues);
-    this.#severalKeys = new SeveralKeys(this.#batches, admit, queues);
+    this.#oneKey = new SingleKeyExecutor(clerks, admit, queues);
+    this.#severalKeys = new MultiKeyExecutor(this.#batches, admit, queues);
   }
 
-  run(commands: readonly Sent[]): Promise<Reply>[] {
+  run(commands: readonly SentStringCommand[]): Promise<Reply>[] {
     return inBatches(commands, {
       canShare: ({ command }) =>
         this.#batches.isAvailable && (command.keyStep === 0 || command.isSum === true),
@@ -52,13 +52,13 @@ export class KvStrings implements Store<StringCommand> {
   }
 
   /** Supports transactions on a single key only. */
-  transact(commands: readonly Sent[]): Promise<readonly Reply[]> {
+  transact(commands: readonly SentStringCommand[]): Promise<readonly Reply[]> {
     const [key = '', ...others] = keysOf(commands);
     if (others.length > 0) throw new RedisError(`EXECABORT Transaction discarded: ${REASON}`);
     return this.#oneKey.run(key, commands);
   }
 
-  async #attempt(batch: readonly Sent[]): Promise<readonly Reply[] | undefined> {
+  async #attempt(batch: readonly SentStringCommand[]): Promise<readonly Reply[] | undefined> {
     const [key = '', ...others] = keysOf(batch);
     if (others.length === 0) return this.#oneKey.run(key, batch);
     if (batch.length > 1) return this.#severalKeys.attempt(batch);
@@ -66,7 +66,7 @@ export class KvStrings implements Store<StringCommand> {
   }
 
   /** Runs a DEL or an EXISTS of several keys. */
-  async #countKeys(sent: Sent): Promise<number> {
+  async #countKeys(sent: SentStringCommand): Promise<number> {
     const { name, command, args: keys } = sent;
     if (command.isSum !== true) throw new RedisError(`ERR ${name.toUpperCase()} is not supported: ${REASON}`);
     if (!this.#batches.isAvailable) return this.#countKeyByKey(sent);
@@ -83,7 +83,7 @@ export class KvStrings implements Store<StringCommand> {
     return this.#admit(deletions, () => this.#batches.clear(keys));
   }
 
-  async #countKeyByKey(sent: Sent): Promise<number> {
+  async #countKeyByKey(sent: SentStringCommand): Promise<number> {
     let sum = 0;
     for (let from = 0; from < sent.args.length; from += KEYS_IN_FLIGHT) {
       const keys = sent.args.slice(from, from + KEYS_IN_FLIGHT);

@@ -15,7 +15,7 @@ const CR_LF = '\r\n';
 export type Request = readonly string[];
 
 /** A command, or the error for a command that is past a limit. */
-export type Received = Request | RedisError;
+export type RequestOrError = Request | RedisError;
 
 /**
  * Parses a client's commands, either arrays of strings or inline commands as typed into `telnet`. A command that is
@@ -56,8 +56,8 @@ export class RequestReader {
    *
    * @throws {@link RedisError} if the next command is malformed.
    */
-  take(most: number): Received[] {
-    const requests: Received[] = [];
+  take(most: number): RequestOrError[] {
+    const requests: RequestOrError[] = [];
     let bytes = 0;
     try {
       while (requests.length < most && bytes < MAX_STRING_BYTES) {
@@ -80,7 +80,7 @@ export class RequestReader {
    *
    * @throws {@link RedisError} if the input is malformed.
    */
-  next(): Received | undefined {
+  next(): RequestOrError | undefined {
     while (this.#position < this.#text.length) {
       const before = this.#position;
       const received = this.#step();
@@ -90,14 +90,14 @@ export class RequestReader {
   }
 
   /** Parses one line or string, if it has arrived. */
-  #step(): Received | undefined {
+  #step(): RequestOrError | undefined {
     if (this.#skipsLine) return this.#skipLine();
     if (this.#length !== undefined) return this.#readString(this.#length);
     if (this.#missing > 0) return this.#readStringLength();
     return this.#text[this.#position] === '*' ? this.#readCount() : this.#readInline();
   }
 
-  #readInline(): Received | undefined {
+  #readInline(): RequestOrError | undefined {
     if (this.isTrusted && this.#isLineTooLong) {
       this.#skipsLine = true;
       return new RedisError(`ERR an inline command can't have more than ${MAX_LINE_BYTES} bytes`);

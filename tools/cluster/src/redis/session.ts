@@ -5,7 +5,7 @@ import { Deadline } from './deadline.ts';
 import { MAX_ARGUMENTS, MAX_REPLY_BYTES, MAX_REQUEST_BYTES } from './limits.ts';
 import { encodeReply, OK, RedisError, replyTooLarge, sizeOf, Status } from './reply.ts';
 import type { Reply } from './reply.ts';
-import type { Received, Request } from './request-reader.ts';
+import type { RequestOrError, Request } from './request-reader.ts';
 import { notStarted } from './steps.ts';
 import { NotExecuted, NotStarted, OutcomeUnknown, toError } from './store.ts';
 import type { SentCommand, Store } from './store.ts';
@@ -81,7 +81,10 @@ export class Session {
    *
    * @param hasMore true if the client has already sent further requests.
    */
-  async *answers(requests: readonly Received[], hasMore = (): boolean => false): AsyncGenerator<string> {
+  async *answers(
+    requests: readonly RequestOrError[],
+    hasMore = (): boolean => false,
+  ): AsyncGenerator<string> {
     const { connection } = this;
     // When go-redis gets a retryable error, it resends the whole pipeline, including the writes. So look ahead for
     // writes, and assume that unparsed requests may be writes too.
@@ -142,7 +145,7 @@ export class Session {
   }
 
   /** Returns the consecutive requests, from this place on, that can go straight to the store. */
-  #forStore(requests: readonly Received[], from: number): SentCommand[] {
+  #forStore(requests: readonly RequestOrError[], from: number): SentCommand[] {
     const commands: SentCommand[] = [];
     if (this.#queue !== undefined || !this.connection.isTrusted) return commands;
     for (const request of requests.slice(from)) {
@@ -153,7 +156,7 @@ export class Session {
     return commands;
   }
 
-  #asSent(request: Received): SentCommand | undefined {
+  #asSent(request: RequestOrError): SentCommand | undefined {
     if (request instanceof RedisError) return undefined;
     return this.#findOnData(request[0]?.toLowerCase() ?? '', request.slice(1));
   }

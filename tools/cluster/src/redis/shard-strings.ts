@@ -6,14 +6,14 @@ import { checkInTime } from './deadline.ts';
 import { KeyQueues } from './key-queues.ts';
 import { executeWithoutReading, fromStored } from './keyspace.ts';
 import { MAX_REPLY_BYTES } from './limits.ts';
-import { OneKey } from './one-key.ts';
+import { SingleKeyExecutor } from './single-key.ts';
 import { RedisError } from './reply.ts';
 import type { Reply } from './reply.ts';
-import { SeveralKeys } from './several-keys.ts';
-import type { Transactions } from './several-keys.ts';
+import { MultiKeyExecutor } from './multi-key.ts';
+import type { Transactions } from './multi-key.ts';
 import type { Admit, Store } from './store.ts';
 import { keysOf, STRING_COMMANDS } from './string-commands.ts';
-import type { Sent, StringCommand } from './string-commands.ts';
+import type { SentStringCommand, StringCommand } from './string-commands.ts';
 
 /** A command reads up to this many keys without measuring their values first. */
 const UNMEASURED_KEYS = 128;
@@ -31,8 +31,8 @@ export class ShardStrings implements Store<StringCommand> {
   readonly commands = STRING_COMMANDS;
   readonly #clerks: Clerks<MeasuringClerk>;
   readonly #admit: Admit;
-  readonly #oneKey: OneKey;
-  readonly #severalKeys: SeveralKeys;
+  readonly #oneKey: SingleKeyExecutor;
+  readonly #severalKeys: MultiKeyExecutor;
 
   constructor(clerks: Clerks<MeasuringClerk>, admit: Admit = (_, send) => send()) {
     const queues = new KeyQueues();
@@ -42,11 +42,11 @@ export class ShardStrings implements Store<StringCommand> {
     };
     this.#clerks = clerks;
     this.#admit = admit;
-    this.#oneKey = new OneKey(clerks, admit, queues);
-    this.#severalKeys = new SeveralKeys(transactions, admit, queues);
+    this.#oneKey = new SingleKeyExecutor(clerks, admit, queues);
+    this.#severalKeys = new MultiKeyExecutor(transactions, admit, queues);
   }
 
-  run(commands: readonly Sent[]): Promise<Reply>[] {
+  run(commands: readonly SentStringCommand[]): Promise<Reply>[] {
     return inBatches(commands, {
       canShare: ({ args }) => args.length <= SHARING_ARGUMENTS,
       attempt: (batch) => this.#attempt(batch),
@@ -56,14 +56,14 @@ export class ShardStrings implements Store<StringCommand> {
   /**
    * Runs the commands atomically. As in Redis, a failing command writes nothing, and the others still take effect.
    */
-  async transact(commands: readonly Sent[]): Promise<readonly Reply[]> {
+  async transact(commands: readonly SentStringCommand[]): Promise<readonly Reply[]> {
     const names = keysOf(commands);
     if (names.length > UNMEASURED_KEYS && executeWithoutReading(commands) === undefined)
       await this.#measure(names);
     return this.#severalKeys.run(commands);
   }
 
-  async #attempt(batch: readonly Sent[]): Promise<readonly Reply[] | undefined> {
+  async #attempt(batch: readonly SentStringCommand[]): Promise<readonly Reply[] | undefined> {
     const [key = '', ...others] = keysOf(batch);
     if (others.length === 0) return this.#oneKey.run(key, batch);
     if (batch.length > 1) return this.#severalKeys.attempt(batch);
@@ -78,7 +78,7 @@ export class ShardStrings implements Store<StringCommand> {
   }
 
   /** Runs a DEL or an EXISTS as one transaction. It needs no values, so no other client can make it retry. */
-  async #countKeys(sent: Sent): Promise<number> {
+  async #countKeys(sent: SentStringCommand): Promise<number> {
     const keys = keysOf([sent]);
     if (!sent.command.isWrite) {
       const lengths = await this.#lengthsOf(keys);

@@ -1,6 +1,6 @@
 import { messageOf } from '@lockstep/files';
-import { Unanswered } from './clerks.ts';
-import type { Timed } from './deadline.ts';
+import { RequestTimeoutError } from './clerks.ts';
+import type { WithDeadline } from './deadline.ts';
 import { RedisError } from './reply.ts';
 import type { Reply } from './reply.ts';
 import type { Request } from './request-reader.ts';
@@ -16,7 +16,7 @@ export interface StoreCommand {
 }
 
 /** A command that a client sent. */
-export interface SentCommand<Command extends StoreCommand = StoreCommand> extends Timed {
+export interface SentCommand<Command extends StoreCommand = StoreCommand> extends WithDeadline {
   readonly name: string;
   readonly command: Command;
   /** The words after the command's name. */
@@ -97,7 +97,7 @@ export class OutcomeUnknown extends Unavailable {
 /** Turns an exception into the reply to a command. */
 export function toError(error: unknown, isWrite: boolean): RedisError {
   if (error instanceof RedisError) return error;
-  if (error instanceof Unanswered)
+  if (error instanceof RequestTimeoutError)
     return isWrite ? new OutcomeUnknown() : new NotExecuted('nothing was read');
   return new RedisError(`ERR ${messageOf(error)}`);
 }

@@ -19,10 +19,10 @@ export interface StringCommand extends StoreCommand {
 }
 
 /** A string command that a client sent. */
-export type Sent = SentCommand<StringCommand>;
+export type SentStringCommand = SentCommand<StringCommand>;
 
 /** Redis integers have 64 bits. */
-const LEAST_INTEGER = -(2n ** 63n);
+const MIN_INTEGER = -(2n ** 63n);
 const LARGEST_INTEGER = 2n ** 63n - 1n;
 
 /** The commands by lowercase name. Clients may use any case. */
@@ -63,7 +63,7 @@ export const STRING_COMMANDS: Readonly<Record<string, StringCommand>> = {
 };
 
 /** The distinct keys of some commands. */
-export function keysOf(commands: readonly Sent[]): string[] {
+export function keysOf(commands: readonly SentStringCommand[]): string[] {
   const keys = commands.flatMap(({ command: { keyStep }, args }) =>
     keyStep === 0 ? args.slice(0, 1) : args.filter((_, place) => place % keyStep === 0),
   );
@@ -155,7 +155,7 @@ function remove(keys: Keyspace, names: Request): Reply {
 
 function add(keys: Keyspace, key: string, change: bigint): Reply {
   const sum = readInteger(keys.get(key) ?? '0') + change;
-  if (sum < LEAST_INTEGER || sum > LARGEST_INTEGER)
+  if (sum < MIN_INTEGER || sum > LARGEST_INTEGER)
     throw new RedisError('ERR increment or decrement would overflow');
   keys.set(key, String(sum));
   return sum;
@@ -164,14 +164,14 @@ function add(keys: Keyspace, key: string, change: bigint): Reply {
 function subtract(keys: Keyspace, [key = '', change = '']: Request): Reply {
   const amount = readInteger(change);
   // The smallest integer can't be negated.
-  if (amount === LEAST_INTEGER) throw new RedisError('ERR decrement would overflow');
+  if (amount === MIN_INTEGER) throw new RedisError('ERR decrement would overflow');
   return add(keys, key, -amount);
 }
 
 /** Parses an integer as strictly as Redis does: no plus sign, leading zeros or spaces. */
 export function readInteger(text: string): bigint {
   const value = /^(?:0|-?[1-9]\d{0,18})$/.test(text) ? BigInt(text) : undefined;
-  if (value === undefined || value < LEAST_INTEGER || value > LARGEST_INTEGER)
+  if (value === undefined || value < MIN_INTEGER || value > LARGEST_INTEGER)
     throw new RedisError('ERR value is not an integer or out of range');
   return value;
 }

@@ -1,5 +1,5 @@
 import type { Host, NodeId } from '@lockstep/api';
-import { REQUEST_TIMEOUT_MS, Unanswered } from '../redis/clerks.ts';
+import { REQUEST_TIMEOUT_MS, RequestTimeoutError } from '../redis/clerks.ts';
 import { OutOfMemory, type Admit } from '../redis/store.ts';
 import { askLeader, usedBy, type ServerStatus } from '../status.ts';
 import { HIGHEST_MAX_BYTES, minLogBytes, type Usage } from './usage.ts';
@@ -89,7 +89,7 @@ export class Quota {
       if (refusal !== undefined && refusal.deletions >= deletions && performance.now() < refusal.untilMs)
         throw new OutOfMemory(refusal.reason);
       if (performance.now() > giveUpAt + this.#parts.graceMs())
-        throw new Unanswered('the servers are not responding');
+        throw new RequestTimeoutError('the servers are not responding');
       await (this.#renewing ??= this.#renew().finally(() => (this.#renewing = undefined)));
     }
     const bytes = writes.reduce(

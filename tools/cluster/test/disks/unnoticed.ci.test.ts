@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readParts } from '../../src/backup/parts.ts';
-import { founding, readMembership, writeMembership } from '../../src/groups/membership.ts';
+import { initialMembership, readMembership, writeMembership } from '../../src/groups/membership.ts';
 import { referenceCode, restoreBackup, runCluster, takeBackup } from '../../src/index.ts';
 import { Clusters } from '../support/clusters.ts';
 
@@ -81,11 +81,11 @@ test("a server doesn't restart on a damaged backup, and the others go on", async
 test('a flipped bit never changes the groups', async () => {
   const data = clusters.in('groups');
   mkdirSync(data);
-  writeMembership(data, founding(2));
-  expect(await readMembership(data)).toEqual(founding(2));
+  writeMembership(data, initialMembership(2));
+  expect(await readMembership(data)).toEqual(initialMembership(2));
   const bytes = readFileSync(`${data}/groups.json`);
   for (const position of bytes.keys()) {
     flip(`${data}/groups.json`, bytes, position);
-    expect(await readMembership(data).catch(() => founding(2))).toMatchObject(founding(2));
+    expect(await readMembership(data).catch(() => initialMembership(2))).toMatchObject(initialMembership(2));
   }
 });

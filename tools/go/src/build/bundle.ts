@@ -4,19 +4,19 @@ import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Supply } from '../files/supply.ts';
 import type { Year } from '../years.ts';
-import { doubtAbout, forOtherSystems } from '../source/blame.ts';
+import { reasonToDoubtErrors, forOtherSystems } from '../source/blame.ts';
 import { describeDraft } from '../source/drafts.ts';
 import { excludedFile, isInFallbacks, nextFallbacks } from '../source/fallbacks.ts';
 import { ownFilesOf, supplyOf } from '../source/own-files.ts';
-import { blanksIn } from '../source/skeleton.ts';
+import { stubsIn } from '../source/skeleton.ts';
 import { isCompiled, programsOf, type Files, type Solution } from '../source/solution.ts';
 import {
-  Incomplete,
+  IncompleteSubmissionError,
   makeWorkspace,
   NO_FALLBACKS,
   placeOf,
-  Unbuildable,
-  Unsupported,
+  UnbuildableError,
+  UnsupportedFeatureError,
   type Fallbacks,
 } from '../source/workspace.ts';
 import { builderDigest } from './builder.ts';
@@ -51,7 +51,7 @@ export async function buildBundle(
       continue;
     }
     try {
-      if (typeof solution === 'string') throw new Incomplete(solution);
+      if (typeof solution === 'string') throw new IncompleteSubmissionError(solution);
       const { program, workspace } = await buildWithFallbacks(sources, solution, options);
       exports[name] = program;
       for (const path of workspace.keys()) compiled.add(path);
@@ -107,7 +107,7 @@ async function buildWithFallbacks(
 }
 
 function isOfCompiler(error: unknown): error is Error {
-  return error instanceof Unbuildable || error instanceof CompilerStopped;
+  return error instanceof UnbuildableError || error instanceof CompilerStopped;
 }
 
 async function buildOne(
@@ -122,7 +122,7 @@ async function buildOne(
   const workspace = makeWorkspace(files, solution, { year, minor: toolchain.minor, isStandard, fallbacks });
   const isUsed = inPackagesOf(workspace.keys());
   for (const [path, reason] of unread)
-    if (isUsed(path) && isCompiled(path)) throw new Incomplete(`${path} ${reason}.`);
+    if (isUsed(path) && isCompiled(path)) throw new IncompleteSubmissionError(`${path} ${reason}.`);
   return { program: await buildProgram(workspace, toolchain, options), workspace };
 }
 
@@ -144,7 +144,7 @@ function bundleOf(
   const sources = [...files.keys()].filter(
     (path) => path.endsWith('.go') && compiled.has(`solution/${path}`),
   );
-  const blanks = blanksIn(new Map(files.entries().filter(([path]) => sources.includes(path))));
+  const blanks = stubsIn(new Map(files.entries().filter(([path]) => sources.includes(path))));
   const data = JSON.stringify({ ...exports, ...(blanks.length > 0 && { blanks }), files: supply });
   const js = `${header()}var __lockstepExports = ${data};`;
   const isUsed = inPackagesOf(compiled);
@@ -162,16 +162,17 @@ function refusalOf(error: unknown, files: Files, packages: readonly string[]): R
   const excluded = error instanceof Error ? excludedFile(error.message, files) : undefined;
   if (excluded !== undefined) return { ok: false, code: 'refused-file', message: forOtherSystems(excluded) };
   if (error instanceof CompilerStopped) return { ok: false, code: 'build-crashed', message: error.message };
-  if (!(error instanceof Unbuildable)) throw error;
-  if (error instanceof Unsupported) return { ok: false, code: 'refused-file', message: error.message };
-  const doubt = doubtAbout(error.message, files);
+  if (!(error instanceof UnbuildableError)) throw error;
+  if (error instanceof UnsupportedFeatureError)
+    return { ok: false, code: 'refused-file', message: error.message };
+  const doubt = reasonToDoubtErrors(error.message, files);
   const draft = describeDraft(files, packages);
-  if (draft !== undefined && (doubt !== undefined || error instanceof Incomplete))
+  if (draft !== undefined && (doubt !== undefined || error instanceof IncompleteSubmissionError))
     return { ok: false, code: 'refused-file', message: draft };
   if (doubt !== undefined) return { ok: false, code: 'refused-file', message: `${error.message}\n${doubt}` };
   return {
     ok: false,
-    code: error instanceof Incomplete ? 'refused-import' : 'syntax',
+    code: error instanceof IncompleteSubmissionError ? 'refused-import' : 'syntax',
     message: error.message,
   };
 }

@@ -1,16 +1,16 @@
 import { writeWhole } from '@lockstep/files';
 import {
   cacheFolderHere,
-  closedToCompiler,
+  folderBlockingCompiler,
   keepForChildren,
   sandboxedCompiler,
 } from '@lockstep/test-harness/programs';
-import { MissingCompiler, osWalls } from '@lockstep/test-harness/runner';
+import { MissingCompiler, sandboxLayers } from '@lockstep/test-harness/runner';
 import { spawn } from 'node:child_process';
 import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { FLAGS, Unbuildable, Unsupported } from '../source/workspace.ts';
+import { FLAGS, UnbuildableError, UnsupportedFeatureError } from '../source/workspace.ts';
 import { OVERLAY } from './overlay.ts';
 import { withShortcuts } from './shortcuts.ts';
 import { GO, type Toolchain } from './toolchain.ts';
@@ -22,8 +22,8 @@ type Limits = typeof LIMITS;
 export const WALL_MS = 600_000;
 /** guest/bridge links to variables of Go's runtime. */
 const LINKER_FLAGS = '-ldflags=-s -w -checklinkname=0';
-const MOST_OUTPUT = 100_000;
-const MOST_ERRORS = 12;
+const MAX_OUTPUT = 100_000;
+const MAX_ERRORS = 12;
 /** How the compiler ends at a limit. Without memory, Go's runtime sometimes crashes before it can say so. */
 const AT_A_LIMIT =
   /^(?:fatal error|runtime): .*(?:memory|allocate)|^SIGSEGV: |signal: (?:killed|CPU|cpu|file size)|SIG(?:KILL|XCPU)$/m;
@@ -46,7 +46,7 @@ let previous: Promise<unknown> = Promise.resolve();
 /**
  * Compiles a workspace to WebAssembly, in the sandbox.
  *
- * @throws {@link Unbuildable} with Go's own messages, {@link CompilerStopped}, or {@link MissingCompiler} if the
+ * @throws {@link UnbuildableError} with Go's own messages, {@link CompilerStopped}, or {@link MissingCompiler} if the
  *   solution isn't at fault.
  */
 export function compile(
@@ -97,7 +97,7 @@ async function compileNow(
 }
 
 /** Returns the folder of Go's cache. In bubblewrap, root can't write to a cache that the other user has filled. */
-export function buildCache(walls = osWalls(), uid = process.getuid?.()): string {
+export function buildCache(walls = sandboxLayers(), uid = process.getuid?.()): string {
   return join(cacheFolderHere(), uid === 0 && !walls.includes('other-user') ? 'go-as-root' : 'go');
 }
 
@@ -131,7 +131,7 @@ function run(
     });
     child.stderr
       .setEncoding('utf8')
-      .on('data', (text: string) => (output = (output + text).slice(0, MOST_OUTPUT)));
+      .on('data', (text: string) => (output = (output + text).slice(0, MAX_OUTPUT)));
     child.on('error', ({ message }) => resolve({ isOk: false, output: message }));
     child.on('close', (status, signal) => resolve({ isOk: status === 0, output: output + (signal ?? '') }));
   });
@@ -144,7 +144,7 @@ async function failureOf(output: string, go: Toolchain, { dataMb, cpuSeconds }: 
   // If Go got as far as the solution's own packages, it has already built everything that they import.
   const hasWorked = /^# solution/m.test(output) && !output.includes('could not import');
   const control = hasWorked ? undefined : await compileFastest(CONTROL, go, LIMITS);
-  const closed = typeof control === 'string' ? closedToCompiler(go.root) : undefined;
+  const closed = typeof control === 'string' ? folderBlockingCompiler(go.root) : undefined;
   if (closed !== undefined)
     return new MissingCompiler(
       `The compiler runs as the user "nobody", who has no permission to enter ${closed}. ` +
@@ -162,15 +162,15 @@ async function failureOf(output: string, go: Toolchain, { dataMb, cpuSeconds }: 
     .replace(/solution(?:@v0\.0\.0)?[/\\]/g, '')
     .replace(/^(?:\.[/\\])?(?:main|groups)\.go:\d+:\d+/gm, 'tester');
   if (output.includes('missing function body'))
-    return new Unsupported(
+    return new UnsupportedFeatureError(
       `${shown}\nLockstep compiles only Go files, so a function can't be written in assembly. Give it a body in Go.`,
     );
   const isOwn =
     /^\s*(?:solution[/\\@].*|(?:\.[/\\])?(?:main|groups))\.go:\d+|import cycle not allowed|found packages /m;
-  return isOwn.test(output) ? new Unbuildable(shown) : new CompilerStopped(shown);
+  return isOwn.test(output) ? new UnbuildableError(shown) : new CompilerStopped(shown);
 }
 
 function errorsIn(output: string): string {
   const lines = output.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
-  return lines.slice(0, MOST_ERRORS).join('\n');
+  return lines.slice(0, MAX_ERRORS).join('\n');
 }

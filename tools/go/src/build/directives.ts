@@ -1,4 +1,4 @@
-import { Unsupported } from '../source/workspace.ts';
+import { UnsupportedFeatureError } from '../source/workspace.ts';
 
 /** These would let a solution reach the host, Go's runtime or other files. */
 const DIRECTIVE = /^[ \t]*(\/\/go:(?:wasmimport|wasmexport|linkname|embed|cgo_\w+))\b/m;
@@ -9,21 +9,21 @@ const DIRECTIVE = /^[ \t]*(\/\/go:(?:wasmimport|wasmexport|linkname|embed|cgo_\w
  * Libraries use such directives in files for other systems, and only Go knows which files it leaves out. So each of
  * those files gets a type error, which matters only if Go compiles it.
  *
- * @throws {@link Unsupported} with the directive and its line.
+ * @throws {@link UnsupportedFeatureError} with the directive and its line.
  */
 export async function withoutDirectives<T>(
   workspace: ReadonlyMap<string, string>,
   build: (workspace: ReadonlyMap<string, string>) => Promise<T>,
 ): Promise<T> {
   const marked = new Map(workspace);
-  const refusals: Unsupported[] = [];
+  const refusals: UnsupportedFeatureError[] = [];
   for (const [path, text] of workspace) {
     const found = path.startsWith('solution/') ? DIRECTIVE.exec(text) : null;
     if (found === null) continue;
     const place = `${path.slice('solution/'.length)}:${text.slice(0, found.index).split('\n').length}`;
     const remedy =
       found[1] === '//go:embed' ? 'Read the file with os.ReadFile.' : 'Write that function in plain Go.';
-    const refusal = new Unsupported(
+    const refusal = new UnsupportedFeatureError(
       `${place}: Lockstep doesn't allow ${found[1] ?? ''} in a solution. ${remedy}`,
     );
     if (!path.includes('/vendored/')) throw refusal;

@@ -2,12 +2,12 @@ import { RACE_VARIABLE } from '@lockstep/test-harness/runner';
 import { withRaceHooks } from '../races/build.ts';
 import { packModule, unpackProgram } from '../run/program.ts';
 import { MEMORY_MIB } from '../run/protocol.ts';
-import { Unbuildable } from '../source/workspace.ts';
+import { UnbuildableError } from '../source/workspace.ts';
 import { compile, CompilerStopped } from './compile.ts';
 import { withoutDirectives } from './directives.ts';
 import { hasNativeOrder, OTHER_ORDER } from './goroutine-order.ts';
 import { instrument } from './instrument.ts';
-import { KeptProgram } from './kept.ts';
+import { CachedProgram } from './cached-program.ts';
 import { withMapHooks } from './map-hooks.ts';
 import { withMarkCalls, withMemoryLimit } from './wasm.ts';
 import { withOverlay } from './overlay.ts';
@@ -35,7 +35,7 @@ export async function buildProgram(
 ): Promise<string> {
   const isForRaces = env.includes(RACE_VARIABLE);
   const workspace = withOverlay(sources, go);
-  const kept = new KeptProgram(workspace, go, isForRaces);
+  const kept = new CachedProgram(workspace, go, isForRaces);
   let program = kept.read();
   if (program === undefined) {
     if (!kept.hasLibrary) announce?.(isForRaces ? FIRST_RACE_BUILD : FIRST_BUILD);
@@ -45,7 +45,7 @@ export async function buildProgram(
         withMemoryLimit(await withoutDirectives(workspace, (marked) => build(marked, go)), MEMORY_MIB),
       );
     } catch (error) {
-      if (error instanceof Unbuildable) kept.write();
+      if (error instanceof UnbuildableError) kept.write();
       throw error;
     }
     kept.write(program);
@@ -57,7 +57,7 @@ export async function buildProgram(
 async function compileWithHooks(workspace: ReadonlyMap<string, string>, go: Toolchain): Promise<Buffer> {
   const { marked, sites } = await instrument(workspace, go);
   const wasm = await compile(await withMapHooks(marked, go), go).catch(async (error: unknown) => {
-    if (!(error instanceof Unbuildable)) throw error;
+    if (!(error instanceof UnbuildableError)) throw error;
     // Without the hooks, Go's messages have the right columns. But a run without them would miss bugs.
     await compile(workspace, go);
     throw new CompilerStopped(`Lockstep couldn't add its hooks to the code: ${error.message}`);

@@ -14,7 +14,7 @@ export interface Toolchain {
 }
 
 /** The first version that can export functions from WebAssembly. */
-const LEAST_MINOR = 24;
+const MIN_MINOR = 24;
 
 /** The name of the `go` command's file. */
 export const GO = process.platform === 'win32' ? 'go.exe' : 'go';
@@ -42,7 +42,7 @@ export function askGo(environment: NodeJS.ProcessEnv): Toolchain {
     .map((folder) => join(folder, GO))
     .find((file) => isAbsolute(file) && existsSync(file) && statSync(file).isFile());
   const missing = (cause: string): Error =>
-    new MissingCompiler(`Go solutions need Go 1.${LEAST_MINOR} or later (https://go.dev/dl). ${cause}`);
+    new MissingCompiler(`Go solutions need Go 1.${MIN_MINOR} or later (https://go.dev/dl). ${cause}`);
   if (program === undefined) throw missing('There is no "go" on the PATH.');
   // A version manager chooses by the folder in which the program starts, and Go by the one after -C.
   const args = ['env', '-C', parse(process.cwd()).root, 'GOVERSION', 'GOROOT', 'GOMODCACHE'];
@@ -58,8 +58,8 @@ export function askGo(environment: NodeJS.ProcessEnv): Toolchain {
   const [version = '', root = '', moduleCache = ''] = stdout.split(/\r?\n/);
   const minor = Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
   const remedy =
-    minor < 21 ? '' : ` To let it fetch a newer one, run "go env -w GOTOOLCHAIN=go1.${LEAST_MINOR}.0+auto".`;
-  if (minor < LEAST_MINOR) throw missing(`The "go" on the PATH is ${version}.${remedy}`);
+    minor < 21 ? '' : ` To let it fetch a newer one, run "go env -w GOTOOLCHAIN=go1.${MIN_MINOR}.0+auto".`;
+  if (minor < MIN_MINOR) throw missing(`The "go" on the PATH is ${version}.${remedy}`);
   if (!existsSync(join(root, 'src', 'fmt'))) throw missing(`The standard library is missing from ${root}.`);
   return { version, minor, root, moduleCache };
 }

@@ -1,6 +1,6 @@
 /* Edits of a compiled WebAssembly module. */
 import { SITES, type Site, type SourceSite } from '../run/program.ts';
-import { Unbuildable } from '../source/workspace.ts';
+import { UnbuildableError } from '../source/workspace.ts';
 
 const SECTION = { custom: 0, imports: 2, memory: 5, code: 10 };
 const OPCODE = {
@@ -25,7 +25,9 @@ export function withMemoryLimit(module: Buffer, mib: number): Buffer {
   // The section has the number of memories, a flag for a maximum, and the initial size.
   const [initial] = readNumber(module, from + 2);
   if (initial >= mib * PAGES_PER_MIB)
-    throw new Unbuildable(`The global variables need more than the ${mib} MiB of memory that a server has.`);
+    throw new UnbuildableError(
+      `The global variables need more than the ${mib} MiB of memory that a server has.`,
+    );
   const body = [1, 1, ...writeNumber(initial), ...writeNumber(mib * PAGES_PER_MIB)];
   const section = Buffer.from([SECTION.memory, body.length, ...body]);
   return Buffer.concat([module.subarray(0, at), section, module.subarray(end)]);

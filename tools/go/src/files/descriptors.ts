@@ -9,7 +9,7 @@ export const [HOME, START] = ['/home/user', '/home/user/src/lab'];
 export const NULL = '/dev/null';
 /** What `os.Executable` returns. Like the program of `go test`, it's outside the solution. */
 export const EXECUTABLE = '/opt/solution';
-const MOST_OPEN = 100_000;
+const MAX_OPEN = 100_000;
 
 /** The flags of `open`. */
 export type Mode = Readonly<
@@ -19,7 +19,7 @@ export type Mode = Readonly<
 >;
 
 /** An open file or folder. */
-export interface Opened {
+export interface OpenFile {
   readonly path: string;
   readonly inode: Inode;
   readonly mode: Mode;
@@ -41,7 +41,7 @@ export function standardFiles(): FileSystem {
 
 /** The open files of one program. */
 export class Descriptors {
-  readonly #opened = new Map<number, Opened>();
+  readonly #opened = new Map<number, OpenFile>();
   readonly #print: (bytes: Buffer) => void;
   readonly #isForLogs: boolean;
   readonly #prepare: ((files: FileSystem) => void) | undefined;
@@ -75,7 +75,7 @@ export class Descriptors {
     return found ?? this.files.get(path);
   }
 
-  get(descriptor: number): Opened {
+  get(descriptor: number): OpenFile {
     return this.#opened.get(descriptor) ?? fail('EBADF');
   }
 
@@ -87,7 +87,7 @@ export class Descriptors {
 
   open(path: string, mode: Mode): number {
     const { files } = this;
-    if (this.#opened.size >= MOST_OPEN) fail('EMFILE');
+    if (this.#opened.size >= MAX_OPEN) fail('EMFILE');
     const creates = mode.creates === true || (this.#isForLogs && mode.appends === true);
     if (creates && this.#isForLogs) files.createFolders(posix.dirname(path));
     const isNew = creates && (mode.isExclusive === true || files.find(path) === undefined);
@@ -145,7 +145,7 @@ export class Descriptors {
     return (opened.position = position < 0 ? fail('EINVAL') : position);
   }
 
-  #writable(descriptor: number): Opened {
+  #writable(descriptor: number): OpenFile {
     const opened = this.get(descriptor);
     return opened.mode.writes === true && opened.inode.entries === undefined ? opened : fail('EBADF');
   }

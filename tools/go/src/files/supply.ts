@@ -28,7 +28,7 @@ export interface Miss {
 }
 
 const MAY_BE_CREATED: readonly Limit[] = ['outside', 'from caller'];
-const MOST_WATCHED = 10_000;
+const MAX_WATCHED = 10_000;
 /** These are as empty, or as plain, on any machine. */
 const OF_THE_SYSTEM = /^\/(?:tmp|var\/tmp|etc)\//;
 /** We compile with `-trimpath`, so a stack frame names the module. Only `runtime.Caller` corrects that. */
@@ -49,7 +49,7 @@ export function supplyTo(files: FileSystem, supply: Supply, report: (miss: Miss)
   const seen = new Set<string>();
   files.onUse = (use, given) => {
     // A worker may poll for a file, and a submission may have thousands of names.
-    if (seen.has(use + given) || seen.size >= MOST_WATCHED) return;
+    if (seen.has(use + given) || seen.size >= MAX_WATCHED) return;
     seen.add(use + given);
     const path = Buffer.from(given, 'latin1').toString();
     const limit = use === 'withheld' ? 'not packed' : limitAt(supply, use, path);

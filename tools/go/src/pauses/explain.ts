@@ -7,7 +7,7 @@
  * without it; see control.ts. Neither fact is enough alone, because any change to a run can hide an unrelated bug.
  */
 import { LineIndex, lostValue, stalledCalls } from '@lockstep/test-harness/explain';
-import type { Fact, FailedRun, Finding, Sent, Suspicion } from '@lockstep/test-harness/explain';
+import type { Fact, FailedRun, Finding, SentFact, Suspicion } from '@lockstep/test-harness/explain';
 import type { Lab, Observation, Occurrence } from '@lockstep/test-harness/suite';
 import { say } from '../run/words.ts';
 import { controlsFor, limitPauses } from './control.ts';
@@ -15,7 +15,7 @@ import { recordingPauses, type Pause } from './record.ts';
 import { Sections } from './sections.ts';
 
 /** How many of the fields that changed during a pause a report names. */
-const MOST_FIELDS = 4;
+const MAX_FIELDS = 4;
 
 /** A call that has been pending for this long isn't merely in progress. */
 const PENDING_MS = 1000;
@@ -139,7 +139,7 @@ function momentsOf(pause: Pause, resumedMs: number, factsByMoment: FactsByMoment
   return [pause, { node, atMs: resumedMs }, ...calls.flatMap(momentsOfCall)];
 }
 
-function momentsOfCall(call: Sent): Occurrence[] {
+function momentsOfCall(call: SentFact): Occurrence[] {
   return [call, call.received, call.reply, call.returned].filter((moment) => moment !== undefined);
 }
 
@@ -159,7 +159,7 @@ function describePause(run: FailedRun, { node, atMs, endMs = run.endMs, stack, c
 }
 
 function listFields(fields: ReadonlySet<string>): string {
-  const names = [...fields].slice(0, MOST_FIELDS);
-  if (fields.size > MOST_FIELDS) names.push('…');
+  const names = [...fields].slice(0, MAX_FIELDS);
+  if (fields.size > MAX_FIELDS) names.push('…');
   return names.join(', ');
 }

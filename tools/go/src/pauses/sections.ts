@@ -1,5 +1,5 @@
 import type { SourcePlace } from '@lockstep/test-harness/trace';
-import { closing, declarationsOf, tokensOf, type Token } from '../source/tokens.ts';
+import { closingBracketOf, declarationsOf, tokensOf, type Token } from '../source/tokens.ts';
 
 /** After one of these calls, other goroutines have had their turn in `go test` too. */
 const SLOW = new Set(['Call', 'Sleep']);
@@ -31,7 +31,7 @@ export class Sections {
       this.#files.set(path, { text, tokens });
       for (const declaration of declarationsOf(tokens)) {
         const words = declaration.map((token) => token.text);
-        const name = words[words[1] === '(' ? closing(declaration, 1) + 1 : 1];
+        const name = words[words[1] === '(' ? closingBracketOf(declaration, 1) + 1 : 1];
         if (words[0] !== 'func' || name === undefined) continue;
         if (words.some((word) => LOCKING.has(word))) this.#locking.add(name);
         if (words.includes('Call') && !words.includes('go')) this.#slow.add(name);
@@ -61,7 +61,7 @@ export class Sections {
       if (text === 'for') isLoop = true;
       else if (text === 'func' && tokens[i - 1]?.text === '\n') answer = undefined;
       else if (text === '{' && isLoop) {
-        const end = closing(tokens, i);
+        const end = closingBracketOf(tokens, i);
         // A Lock that ends a loop's body begins the next iteration.
         if (end === next) return false;
         if (end > start) answer = false;

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { runPass } from '../build/instrument.ts';
 import { before, first, overlaid, type Patch } from '../build/overlay.ts';
 import type { Toolchain } from '../build/toolchain.ts';
-import { glue, LEAST_LANGUAGE } from '../source/workspace.ts';
+import { glue, MIN_LANGUAGE_VERSION } from '../source/workspace.ts';
 
 type Workspace = ReadonlyMap<string, string>;
 
@@ -61,7 +61,7 @@ export async function withRaceHooks(workspace: Workspace, go: Toolchain): Promis
   const known = [...workspace].filter(([path]) => /^(?:solution|raftapi|kvsrv1)\/.*\.go$/.test(path));
   const manifest = (workspace.get('solution/go.mod') ?? '').replace(
     /(?<=^go 1\.)\d+/m,
-    (minor) => `${Math.max(Number(minor), LEAST_LANGUAGE)}`,
+    (minor) => `${Math.max(Number(minor), MIN_LANGUAGE_VERSION)}`,
   );
   const gob = GOB.reduce((text, patch) => text.replace(...patch), workspace.get('gob/gob.go') ?? '');
   const hooked = new Map([

@@ -35,7 +35,7 @@ export interface ShownAccess {
 const NAMED_FIRST = ['writes', 'reads', 'decodes', 'stores'];
 
 /** How many callers of an access a report shows. */
-const MOST_CALLERS = 3;
+const MAX_CALLERS = 3;
 
 /** Describes two accesses that nothing orders. The one with fewer locks comes first, as the likelier mistake. */
 export function describeRace(node: NodeId, earlier: ShownAccess, later: ShownAccess): Violation {
@@ -82,8 +82,8 @@ function describeLocks(locks: readonly HeldLock[], rivalLocks: readonly HeldLock
  * holds the lock calls it too. The lock is usually missing where the work begins, as in `Start` or an RPC handler.
  */
 function abridged(callers: readonly string[]): readonly string[] {
-  if (callers.length <= MOST_CALLERS) return callers;
-  return [...callers.slice(0, MOST_CALLERS - 1), '…', ...callers.slice(-1)];
+  if (callers.length <= MAX_CALLERS) return callers;
+  return [...callers.slice(0, MAX_CALLERS - 1), '…', ...callers.slice(-1)];
 }
 
 function withoutFileOf(place: string, other: string): string {

@@ -1,8 +1,8 @@
 import type { SourcePlace } from '@lockstep/test-harness/trace';
 import type { Frame } from '../run/goroutines.ts';
-import { ownPlace, symbolsOf } from '../run/symbols.ts';
+import { parseSolutionLocation, symbolsOf } from '../run/symbols.ts';
 
-const MOST_FRAMES = 20;
+const MAX_FRAMES = 20;
 
 const ownPlaces = new WeakMap<Frame, readonly SourcePlace[]>();
 
@@ -10,7 +10,7 @@ const ownPlaces = new WeakMap<Frame, readonly SourcePlace[]>();
 export function stackAt(program: string, memory: Buffer, stackPointer: number): readonly SourcePlace[] {
   const frameAt = symbolsOf(program).unwind as (address: number) => Frame;
   let stack: readonly SourcePlace[] = [];
-  for (let depth = 0, at = stackPointer; depth < MOST_FRAMES;) {
+  for (let depth = 0, at = stackPointer; depth < MAX_FRAMES;) {
     const frame = frameAt(memory.readUIntLE(at - 8, 6) || 1);
     if (frame.Size === 0) break;
     let own = ownPlaces.get(frame);
@@ -26,6 +26,6 @@ export function stackAt(program: string, memory: Buffer, stackPointer: number): 
 /** The compiler wraps the call of a `go` or `defer` statement, and that wrapper is no caller. */
 function ownPlacesIn({ Functions, Places }: Frame): SourcePlace[] {
   return (Places ?? []).flatMap((place, i) =>
-    /\.(?:go|defer)wrap\d+$/.test(Functions?.[i] ?? '') ? [] : ownPlace(place),
+    /\.(?:go|defer)wrap\d+$/.test(Functions?.[i] ?? '') ? [] : parseSolutionLocation(place),
   );
 }

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { stackAt } from '../races/stack.ts';
 import type { Frame } from './goroutines.ts';
 import type { CompiledWrite } from './program.ts';
-import { ownPlace, symbolsOf } from './symbols.ts';
+import { parseSolutionLocation, symbolsOf } from './symbols.ts';
 
 /** In WebAssembly, Go's address of code is the function's index plus this, followed by 16 bits for a block. */
 const FIRST_FUNCTION = 0x1000;
@@ -48,7 +48,7 @@ function callOf(program: string, { stack: [own], within, compiled }: CompiledWri
   const [first, last] = within;
   const frameAt = (block: number): Frame =>
     symbolsOf(program).unwind((FIRST_FUNCTION + compiled.index) * BLOCKS + block) as Frame;
-  const placesIn = ({ Places }: Frame): SourcePlace[] => (Places ?? []).flatMap(ownPlace);
+  const placesIn = ({ Places }: Frame): SourcePlace[] => (Places ?? []).flatMap(parseSolutionLocation);
 
   const entry = frameAt(0);
   const start = placesIn(entry).at(-1);

@@ -2,7 +2,7 @@ import type { Reads } from './reads.ts';
 import type { Values, Variable } from './values.ts';
 
 /** Receives a change. `undefined` stands for an element or entry that doesn't exist. */
-export type Changed = (name: string, before: string | undefined, after: string | undefined) => void;
+export type ChangeListener = (name: string, before: string | undefined, after: string | undefined) => void;
 
 /** What a variable held at one moment. */
 export interface Copy {
@@ -28,7 +28,7 @@ export interface Detail {
 
 const FOR_REPORTS: Detail = { parts: 100, depth: 3, isExact: false };
 /** A struct with a longer text is compared field by field. */
-const MOST_CHARACTERS = 40;
+const MAX_CHARACTERS = 40;
 
 /** Copies a variable, and reuses the parts of an older copy that are still right. */
 export function copyOf(
@@ -65,9 +65,14 @@ export function copyOf(
 }
 
 /** Reports the elements, entries and fields in which two copies of a variable differ. */
-export function compare(name: string, old: Copy | undefined, now: Copy | undefined, changed: Changed): void {
+export function compare(
+  name: string,
+  old: Copy | undefined,
+  now: Copy | undefined,
+  changed: ChangeListener,
+): void {
   if (old === now) return;
-  if (!old?.parts || !now?.parts || (now.text.startsWith('{') && now.text.length <= MOST_CHARACTERS)) {
+  if (!old?.parts || !now?.parts || (now.text.startsWith('{') && now.text.length <= MAX_CHARACTERS)) {
     if (old?.text !== now?.text) changed(name, old?.text, now?.text);
     return;
   }

@@ -4,7 +4,7 @@ import { fromBytes, MEMORY_MIB } from './protocol.ts';
 import { ownFrames } from './stacks.ts';
 import { say } from './words.ts';
 
-const [MOST_LINES, MOST_CHARACTERS] = [100, 2000];
+const [MAX_LINES, MAX_CHARACTERS] = [100, 2000];
 
 /**
  * Says why and where a program has ended. Throws the error again if the program isn't at fault.
@@ -50,7 +50,7 @@ export function doubtOnDecode(error: string): Sentence | undefined {
 export function lastPrintsOf(machine: Machine): string[] {
   const printed = fromBytes(machine.printed);
   const lines = printed.slice(0, reportIn(printed)?.index).match(/^(?!runtime: ).+/gm) ?? [];
-  return lines.slice(-MOST_LINES).map((line) => line.slice(0, MOST_CHARACTERS));
+  return lines.slice(-MAX_LINES).map((line) => line.slice(0, MAX_CHARACTERS));
 }
 
 /** The program's last line may lack its line break. */

@@ -10,10 +10,10 @@ import { Values, type Variable } from './values.ts';
 const DETAIL: Detail = { parts: 2000, depth: 6, isExact: true };
 
 /** A test may make thousands of clerks on one machine. We follow the latest ones. */
-const MOST_CLERKS = 64;
+const MAX_CLERKS = 64;
 
 /** A struct with a longer text is compared field by field. */
-const MOST_CHARACTERS = 40;
+const MAX_CHARACTERS = 40;
 
 /** A server's structs, or a clerk's. */
 interface Root {
@@ -51,7 +51,7 @@ export class FieldHistory {
   /** `MakeClerk` has returned. */
   clerkMade(machine: Machine, address: number, type: number): void {
     this.#follow(`clerk${++this.#clerks}.`, { address, type, services: [] });
-    if (this.#clerks > MOST_CLERKS) {
+    if (this.#clerks > MAX_CLERKS) {
       const oldest = this.#roots.findIndex(({ prefix }) => prefix !== '');
       if (this.#roots.splice(oldest, 1)[0]?.wanted?.length) this.#warn('clerks');
     }
@@ -158,5 +158,5 @@ export class FieldHistory {
 }
 
 function isShortStruct({ text }: Copy): boolean {
-  return text.startsWith('{') && text.length <= MOST_CHARACTERS;
+  return text.startsWith('{') && text.length <= MAX_CHARACTERS;
 }

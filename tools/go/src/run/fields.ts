@@ -1,4 +1,4 @@
-import { compare, copyOf, type Changed, type Copy } from './copies.ts';
+import { compare, copyOf, type ChangeListener, type Copy } from './copies.ts';
 import type { Machine } from './machine.ts';
 import type { OutputOf } from './protocol.ts';
 import type { Reads } from './reads.ts';
@@ -6,9 +6,9 @@ import { symbolsOf, type Layout, type LayoutOf } from './symbols.ts';
 import { Values, type Variable } from './values.ts';
 
 /** Puts a named value on the page of a run. `undefined` removes it. */
-export type Show = (name: string, value: string | undefined) => void;
+export type FieldSetter = (name: string, value: string | undefined) => void;
 
-const [MOST_ENTRIES, MOST_FIELDS, MOST_DEPTH] = [100, 80, 3];
+const [MAX_ENTRIES, MAX_FIELDS, MAX_DEPTH] = [100, 80, 3];
 
 type Memory = Pick<Machine, 'bytes' | 'words'>;
 type Row = readonly [name: string, text: string];
@@ -27,7 +27,7 @@ interface Field extends Variable {
 /** Shows the fields of a solution's struct. It only reads the instance's memory, so it can't change the run. */
 export class Fields {
   readonly #program: string;
-  readonly #show: Show;
+  readonly #show: FieldSetter;
   #fields: readonly Field[] = [];
   /** The pointers that led to the fields. */
   #pointers: Reads | undefined;
@@ -36,7 +36,7 @@ export class Fields {
   #services: readonly number[][] = [];
   #struct: readonly [address: number, type: number] = [0, 0];
 
-  constructor(program: string, show: Show) {
+  constructor(program: string, show: FieldSetter) {
     this.#program = program;
     this.#show = show;
   }
@@ -67,7 +67,7 @@ export class Fields {
   }
 
   /** Reports what has changed since the last call. */
-  compare({ bytes, words }: Memory, changed: Changed): void {
+  compare({ bytes, words }: Memory, changed: ChangeListener): void {
     if (this.#struct[0] === 0) return;
     try {
       this.#followPointers(bytes, words);
@@ -124,7 +124,7 @@ export class Fields {
       Kind === 'ptr' ? isOwnStruct(layoutOf(Element)) : Kind === 'struct' && /^(?:solution|$)/.test(Package);
     let count = 0;
     const visit = (name: string, at: number, layout: Layout, depth: number): void => {
-      if (!values.isShown(layout) || ++count > MOST_FIELDS) return;
+      if (!values.isShown(layout) || ++count > MAX_FIELDS) return;
       if (layout.Kind === 'slice' && isOwnStruct(layoutOf(layout.Element))) {
         fields.push({
           name,
@@ -136,7 +136,7 @@ export class Fields {
         });
       } else if (
         !isOwnStruct(layout) ||
-        depth > MOST_DEPTH ||
+        depth > MAX_DEPTH ||
         (layout.Kind === 'ptr' && values.word(at) === 0)
       ) {
         fields.push({
@@ -173,7 +173,7 @@ function entriesOf(name: string, at: number, element: Layout): Field['format'] {
     const rows: Row[] = [[`fields/len(${name})`, String(length)]];
     const before = known;
     known = new Map();
-    for (let index = Math.max(0, length - MOST_ENTRIES); index < length; index++) {
+    for (let index = Math.max(0, length - MAX_ENTRIES); index < length; index++) {
       const address = first + index * element.Size;
       let entry = before.get(address);
       if (entry?.index !== index || !entry.reads.areUnchanged(view)) {

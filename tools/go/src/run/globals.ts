@@ -24,7 +24,7 @@ const WORD = 4;
 /** What one process shares besides its variables. Like a channel's, each use of an address counts as a change. */
 const [ENVIRONMENT, ADDRESSES] = ['(environment)', '(addresses)'];
 /** A change may be undone later, so we look after each step. A larger variable is compared only at the end. */
-const MOST_BYTES_PER_STEP = 512;
+const MAX_BYTES_PER_STEP = 512;
 
 /** A word that all machines share. */
 interface Cell {
@@ -148,7 +148,7 @@ class BootGlobals implements GlobalHooks {
     for (const [name, parts] of this.#watched) {
       if (!this.hasUsed(name) || this.#changed.has(name)) continue;
       const size = parts.reduce((sum, { initial }) => sum + initial.length, 0);
-      if (size <= MOST_BYTES_PER_STEP) this.#followed.add(name);
+      if (size <= MAX_BYTES_PER_STEP) this.#followed.add(name);
     }
   }
 

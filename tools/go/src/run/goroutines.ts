@@ -1,6 +1,6 @@
 import type { BootContext } from '@lockstep/test-harness/suite';
-import type { Blocked, LockHolder, SourcePlace } from '@lockstep/test-harness/trace';
-import { ownPlace, symbolsOf, type Layout } from './symbols.ts';
+import type { BlockedGoroutine, LockHolder, SourcePlace } from '@lockstep/test-harness/trace';
+import { parseSolutionLocation, symbolsOf, type Layout } from './symbols.ts';
 
 /** See `frameLayout` in guest/bridge/goroutines.go. */
 export interface Frame {
@@ -10,7 +10,7 @@ export interface Frame {
 }
 
 /** A wait, with what src/pauses needs to know about it. */
-export interface GoBlocked extends Blocked {
+export interface GoBlocked extends BlockedGoroutine {
   readonly goroutine?: number;
   /** The sleep is our pause before a `Lock`. */
   readonly isPause?: boolean;
@@ -25,7 +25,7 @@ type Offsets = Readonly<
 
 /** What the innermost frames of a stack say. Goroutines block at the same few places, so each path is read once. */
 interface Path {
-  readonly on: Blocked['on'] | 'call' | 'pause' | undefined;
+  readonly on: BlockedGoroutine['on'] | 'call' | 'pause' | undefined;
   readonly stack: readonly SourcePlace[];
   readonly isHandler: boolean;
   readonly isCalled: boolean;
@@ -33,9 +33,9 @@ interface Path {
 }
 
 /** We look after every step, so a flood of goroutines must not count in full. */
-const MOST_GOROUTINES = 500;
-const MOST_FRAMES = 24;
-const MOST_CHANNELS = 16;
+const MAX_GOROUTINES = 500;
+const MAX_FRAMES = 24;
+const MAX_CHANNELS = 16;
 
 /** The offset of `elemtype` in a channel since Go 1.23. No typed pointer leads to that struct, so we can't ask. */
 const ELEMENT_TYPE = 40;
@@ -61,10 +61,10 @@ export class Goroutines {
   #report: BootContext['switched'];
   #offsets: Offsets | undefined;
   /** These go by the position in the runtime's list. A stamp changes whenever its goroutine has run. */
-  readonly #blocked: (Blocked | undefined)[] = [];
-  readonly #stamps = new Int32Array(MOST_GOROUTINES);
+  readonly #blocked: (BlockedGoroutine | undefined)[] = [];
+  readonly #stamps = new Int32Array(MAX_GOROUTINES);
   /** The id of the goroutine at each position, if its last wait was an RPC. */
-  readonly #callers = new Uint32Array(MOST_GOROUTINES);
+  readonly #callers = new Uint32Array(MAX_GOROUTINES);
 
   constructor(program: string, report: BootContext['switched']) {
     this.#program = program;
@@ -98,12 +98,12 @@ export class Goroutines {
     return stack.length === 0 ? 'returned' : { on: on === 'pause' ? 'sleep' : on, stack };
   }
 
-  #changes(view: DataView): [woken: Blocked[], blocked: Blocked[]] {
+  #changes(view: DataView): [woken: BlockedGoroutine[], blocked: BlockedGoroutine[]] {
     const offsets = (this.#offsets ??= offsetsOf(this.#program));
     const { list, id, switches } = offsets;
     const first = view.getUint32(list, true);
-    const count = Math.min(view.getUint32(list + 8, true), MOST_GOROUTINES);
-    const [woken, stopped]: [Blocked[], Blocked[]] = [[], []];
+    const count = Math.min(view.getUint32(list + 8, true), MAX_GOROUTINES);
+    const [woken, stopped]: [BlockedGoroutine[], BlockedGoroutine[]] = [[], []];
     for (let i = 0; i < count; i++) {
       const at = view.getUint32(first + 8 * i, true);
       const stamp = (view.getUint32(at + id, true) << 8) | view.getUint8(at + switches);
@@ -131,7 +131,7 @@ export class Goroutines {
     let queued = read(at + offsets.channels);
     const isNil = (on === 'send' || on === 'receive') && queued === 0;
     let hasTimer = false;
-    for (let i = 0; (on === 'receive' || on === 'select') && queued !== 0 && i < MOST_CHANNELS; i++) {
+    for (let i = 0; (on === 'receive' || on === 'select') && queued !== 0 && i < MAX_CHANNELS; i++) {
       // With an older go.mod, a channel doesn't point to its timer. So we go by the type of its elements.
       const element = read(read(queued + offsets.channel) + ELEMENT_TYPE);
       hasTimer ||= symbolsOf(this.#program).layoutOf(element).Name === 'time.Time';
@@ -147,7 +147,7 @@ export class Goroutines {
     // A goroutine that has ended stays in the list.
     if (frame.Functions?.[0] !== 'runtime.gopark') return undefined;
     let path = this.#root;
-    for (let depth = 0; depth < MOST_FRAMES && frame.Size > 0; depth++) {
+    for (let depth = 0; depth < MAX_FRAMES && frame.Size > 0; depth++) {
       path = path.callers.get(frame) ?? extended(path, frame);
       pointer += frame.Size + 8;
       frame = frameAt(codeAddressAt(view, pointer - 8));
@@ -167,7 +167,7 @@ function extended(path: Path, frame: Frame): Path {
   const stack = [...path.stack];
   for (const [i, name] of (frame.Functions ?? []).entries()) {
     // The compiler wraps the call of a `go` statement.
-    if (!/\.gowrap\d+$/.test(name)) stack.push(...ownPlace(frame.Places?.[i] ?? ''));
+    if (!/\.gowrap\d+$/.test(name)) stack.push(...parseSolutionLocation(frame.Places?.[i] ?? ''));
     if (stack.length === 0) on = REASONS.find(([pattern]) => pattern.test(name))?.[1];
     isHandler ||= name === 'lockstep/bridge.handle';
     isCalled ||= stack.length > 0 && /^lockstep\/(?:bridge|calls)\./.test(name);

@@ -3,7 +3,7 @@ import type { NodeId } from '@lockstep/api';
 import { ViolationError } from '@lockstep/test-harness/suite';
 import type { BootContext, Judge, Lab, ScriptWorld, Violation } from '@lockstep/test-harness/suite';
 import { LATEST, type Year } from '../years.ts';
-import { Shared, type GoServer } from './server.ts';
+import { SharedRunState, type GoServer } from './server.ts';
 
 /** What the machines of one run share with the test. The solution can't reach it. */
 export interface GoRun {
@@ -11,7 +11,7 @@ export interface GoRun {
   year: Year;
   /** The latest boot of each machine. */
   readonly servers: Map<NodeId, GoServer>;
-  readonly shared: Shared;
+  readonly shared: SharedRunState;
   /** The servers on which a call of `GetState` is blocked, with the number of that call. */
   readonly blocked: Map<NodeId, number>;
   /** The demands in the skeleton's comments that the code has missed, and that MIT doesn't test. */
@@ -28,19 +28,19 @@ export function freshGoRun(): GoRun {
   return {
     year: LATEST,
     servers: new Map(),
-    shared: new Shared(),
+    shared: new SharedRunState(),
     blocked: new Map(),
     remarks: new Set(),
   };
 }
 
 /** Returns the contents of a server's Persister. */
-export function savedOn(run: GoRun, node: NodeId): GoServer['saved'] {
+export function persistedStateOf(run: GoRun, node: NodeId): GoServer['saved'] {
   return run.servers.get(node)?.saved ?? { state: '', snapshot: '' };
 }
 
 /** Returns a test for whether the call of `GetState` that is now blocked on a server has returned. */
-export function currentLookOn({ blocked }: GoRun, node: NodeId): { hasReturned(): boolean } {
+export function pendingGetStateOn({ blocked }: GoRun, node: NodeId): { hasReturned(): boolean } {
   const look = blocked.get(node);
   return { hasReturned: () => look === undefined || blocked.get(node) !== look };
 }
@@ -67,7 +67,7 @@ export function endRun(
   violation: Violation,
 ): Promise<never> {
   run.failure = violation;
-  // MIT sets no limit on memory. The server stops, and `underRule` finds the failure.
+  // MIT sets no limit on memory. The server stops, and `withFailureRule` finds the failure.
   if (violation.kind !== 'budget' || run.isLenient?.() !== true) context.observe({ kind: FAILED });
   return new Promise(() => undefined);
 }
@@ -95,7 +95,7 @@ export function recordRemarks(world: ScriptWorld, { remarks, shared }: GoRun): v
 }
 
 /** Returns an object that behaves like the original, except for some members. */
-export function overriding<T extends object>(original: T, own: Partial<T>): T {
+export function withOverriddenMembers<T extends object>(original: T, own: Partial<T>): T {
   return Object.create(original, Object.getOwnPropertyDescriptors(own)) as T;
 }
 

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '@lockstep/api';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
-import { overriding, withStack, type GoRun } from './judging.ts';
+import { withOverriddenMembers, withStack, type GoRun } from './judging.ts';
 import { ENDLESS } from './machine.ts';
 import { INPUT } from './protocol.ts';
 import type { GoServer } from './server.ts';
@@ -43,7 +43,7 @@ export async function withKill<Driver>(
   const killable = (node: NodeId): GoServer | undefined =>
     run.year.hasKill && isCourseTest() && world.driver(node) ? run.servers.get(node) : undefined;
   await script(
-    overriding(world, {
+    withOverriddenMembers(world, {
       crash(node) {
         const server = killable(node);
         world.crash(node);

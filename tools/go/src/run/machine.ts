@@ -117,13 +117,13 @@ export const ENDLESS = 'endless loop: the code kept running without ever blockin
 /** What calls into the host cost, in loop iterations. See guest/bridge/budget.go. */
 const COST = { call: 500, clock: 20, fileByte: 1 / 4, outputByte: 1 / 64 };
 /** Twice the budget. Only code without hooks, such as a library's, gets this far. */
-const MOST_SPENT = 200_000_000;
+const MAX_SPENT = 200_000_000;
 /** See `startingStackSize` in guest/bridge. Of two variables with one name, Go uses the first. */
 const FIXED_ENV = ['GODEBUG=adaptivestackstart=0', `PWD=${START}`];
 const YEAR_2025_NS = 1_735_689_600_000_000_000n;
-const [MOST_PRINTED, MOST_AFTER_FATAL] = [1 << 20, 1 << 16];
+const [MAX_PRINTED, MAX_AFTER_FATAL] = [1 << 20, 1 << 16];
 /** Wiping more memory than this takes longer than creating an instance. */
-const MOST_REUSED_BYTES = 24 << 20;
+const MAX_REUSED_BYTES = 24 << 20;
 
 interface Compiled {
   readonly module: object;
@@ -175,7 +175,7 @@ export class Machine {
       loaded = { program, ...compiled(unpackProgram(program)), machines: new Map() };
     const old = loaded.machines.get(server);
     const { image } = loaded;
-    if (old === undefined || image === undefined || old.isInside || old.size > MOST_REUSED_BYTES) {
+    if (old === undefined || image === undefined || old.isInside || old.size > MAX_REUSED_BYTES) {
       const made = new Machine(loaded, owner);
       loaded.image ??= Buffer.from(made.bytes);
       loaded.machines.set(server, made);
@@ -263,7 +263,7 @@ export class Machine {
   #charge(cost: number): void {
     if (this.#meter === 0) return;
     const spent = this.words.getUint32(this.#meter, true) + cost;
-    if (spent > MOST_SPENT) throw new Exit(ENDLESS);
+    if (spent > MAX_SPENT) throw new Exit(ENDLESS);
     this.#put(this.#meter, spent);
   }
 
@@ -427,11 +427,11 @@ export class Machine {
 
   #files(): object {
     const print = (bytes: Buffer): void => {
-      const text = bytes.toString('latin1', 0, MOST_PRINTED);
+      const text = bytes.toString('latin1', 0, MAX_PRINTED);
       // After a fatal error, Go's runtime prints the stacks of all goroutines. The first ones are enough.
-      if (text === 'fatal error: ') this.#mayPrint = MOST_AFTER_FATAL;
+      if (text === 'fatal error: ') this.#mayPrint = MAX_AFTER_FATAL;
       if ((this.#mayPrint -= text.length) < 0) throw new Exit('fatal error');
-      if (this.printed.length > MOST_PRINTED) this.printed = this.printed.slice(-MOST_PRINTED / 2);
+      if (this.printed.length > MAX_PRINTED) this.printed = this.printed.slice(-MAX_PRINTED / 2);
       this.printed += text;
     };
     return fileCalls({

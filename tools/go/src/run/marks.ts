@@ -6,7 +6,7 @@ import type { Machine } from './machine.ts';
 import type { Site } from './program.ts';
 
 /** An endless loop may pass millions of marks. A history gets the changes after its limit without their lines. */
-const MOST_IN_STEP = { forReports: 2000, forHistory: 100_000 };
+const MAX_IN_STEP = { forReports: 2000, forHistory: 100_000 };
 
 /** Tells a recorded run what the code does at its marks; see guest/instrument/marks.go. */
 export class Marks {
@@ -46,8 +46,8 @@ export class Marks {
     else if (site?.kind === 'take') this.#code.took?.(site.stack);
     else {
       this.#count++;
-      if (this.#count <= MOST_IN_STEP.forHistory) this.#addToHistory(machine, site, address);
-      if (this.#count <= MOST_IN_STEP.forReports) this.#addNote(machine, site);
+      if (this.#count <= MAX_IN_STEP.forHistory) this.#addToHistory(machine, site, address);
+      if (this.#count <= MAX_IN_STEP.forReports) this.#addNote(machine, site);
     }
   }
 

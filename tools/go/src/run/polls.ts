@@ -1,6 +1,6 @@
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { formatMs } from '@lockstep/test-harness/text';
-import type { Blocked } from '@lockstep/test-harness/trace';
+import type { BlockedGoroutine } from '@lockstep/test-harness/trace';
 import { Goroutines, type GoBlocked } from './goroutines.ts';
 import { say } from './words.ts';
 
@@ -18,7 +18,7 @@ export class Polls {
   readonly #program: string;
   readonly #node: string;
   readonly #report: NonNullable<BootContext['onRepeat']>;
-  readonly #sinceMs = new WeakMap<Blocked, number>();
+  readonly #sinceMs = new WeakMap<BlockedGoroutine, number>();
   readonly #tallies = new Map<string, { count: number; readonly fromMs: number }>();
   #goroutines: Goroutines | undefined;
   #timers = 0;

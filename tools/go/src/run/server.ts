@@ -12,7 +12,7 @@ import { stateOf, StoredState } from './state.ts';
 import { Warnings } from './warnings.ts';
 
 /** What the Go programs of one run have in common. */
-export class Shared {
+export class SharedRunState {
   readonly handlers: Handlers = new Map();
   /** The same for each machine, because two kinds of servers may have a type with the same name. */
   readonly handlersOn = new Map<NodeId, Handlers>();
@@ -30,7 +30,7 @@ export class Shared {
 
 /** What a lab adds to a {@link GoServer}. */
 export interface Listener extends Pick<Owner, 'callsOvertake'> {
-  readonly shared: Shared;
+  readonly shared: SharedRunState;
   readonly recording: Recording;
   /** True if the machine is part of the tester's own process at MIT, and so shares its global variables. */
   readonly isInTester: boolean;

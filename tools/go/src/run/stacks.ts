@@ -1,10 +1,10 @@
-const MOST_FRAMES = 6;
+const MAX_FRAMES = 6;
 
 /** Returns the solution's own frames in the stack trace of one goroutine, as `at (*Raft).Start (raft/raft.go:30)`. */
 export function ownFrames(trace: string): string[] {
   return [...trace.matchAll(/^(?!created by )(\S.*)\n\tsolution(?:@v0\.0\.0)?\/(\S+:\d+)/gm)]
     .filter(([, , place = '']) => !/(?:^|\/)lockstep_/.test(place))
-    .slice(0, MOST_FRAMES)
+    .slice(0, MAX_FRAMES)
     .map(([, call = '', place]) => `at ${call.replace(/\([^()]*\)$/, '').replace(/^\S*\//, '')} (${place})`);
 }
 

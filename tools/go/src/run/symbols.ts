@@ -65,7 +65,7 @@ export function callersAt(program: string, memory: Buffer, address: number, leng
   try {
     return Array.from({ length }, (_, i) => memory.readUIntLE(address + 8 * i, 6))
       .map(symbolsOf(program).locate)
-      .flatMap(ownPlace);
+      .flatMap(parseSolutionLocation);
   } catch {
     // A solution that uses `unsafe` can mislead us. That must not change its run.
     return [];
@@ -73,7 +73,7 @@ export function callersAt(program: string, memory: Buffer, address: number, leng
 }
 
 /** Reads a `file:line` of the compiled program. The result is empty unless it's in the solution. */
-export function ownPlace(text: string): SourcePlace[] {
+export function parseSolutionLocation(text: string): SourcePlace[] {
   const [, file, line] = /^solution(?:@v0\.0\.0)?\/(.+):(\d+)$/.exec(text) ?? [];
   return file === undefined ? [] : [{ file, line: Number(line) }];
 }

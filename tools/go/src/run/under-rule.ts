@@ -4,20 +4,26 @@
  */
 import { labrpc, promptDisk } from '@lockstep/test-harness/faults';
 import { ViolationError, type ScriptWorld, type Test, type Violation } from '@lockstep/test-harness/suite';
-import type { Ability, Rules } from '../rules.ts';
-import { advise, currentLookOn, NOT_IMPLEMENTED, overriding, recordRemarks } from './judging.ts';
+import type { Capability, Rules } from '../rules.ts';
+import {
+  advise,
+  pendingGetStateOn,
+  NOT_IMPLEMENTED,
+  withOverriddenMembers,
+  recordRemarks,
+} from './judging.ts';
 import { withStack, type GoRun } from './judging.ts';
 import { withKill, type KillOptions } from './kill.ts';
 import { broken, say } from './words.ts';
 
-/** What a lab adds to {@link underRule}. */
-export interface Examiner<Driver> extends Pick<KillOptions, 'needsSilence'> {
+/** What a lab adds to {@link withFailureRule}. */
+export interface RuleContext<Driver> extends Pick<KillOptions, 'needsSilence'> {
   readonly rules: Rules;
   readonly current: () => GoRun;
   /** Runs the test's script in this world. */
   play(world: ScriptWorld<Driver>, plan: unknown): Promise<void>;
   /** Fails unless the solution has this ability on a reliable network. */
-  checkBasics(world: ScriptWorld<Driver>, needs: Ability): Promise<void>;
+  checkBasics(world: ScriptWorld<Driver>, needs: Capability): Promise<void>;
   /** The time limit if the test counts, and if the year has one. The default is the lab's own. */
   readonly limitMs?: number | undefined;
 }
@@ -26,14 +32,14 @@ export interface Examiner<Driver> extends Pick<KillOptions, 'needsSilence'> {
 export const BUDGET = { events: 5_000_000, messages: 1_000_000, bytes: 2_000_000_000 };
 /** If only safety counts, the script ends when a run gets this far, long before it reaches {@link BUDGET}. */
 const RUNAWAY = { events: 500_000, bytes: 500_000_000, messagesPerLook: 2000 };
-const LOOK_MS = 100;
+const POLL_MS = 100;
 const DEFAULT_LIMIT_MS = 120_000;
 const BASICS_LIMIT_MS = 600_000;
 
 /** Applies a test's rule to the failures of its script. */
-export function underRule<Driver, Script extends { readonly world: ScriptWorld<Driver> }>(
+export function withFailureRule<Driver, Script extends { readonly world: ScriptWorld<Driver> }>(
   test: Test<Script>,
-  examiner: Examiner<Driver>,
+  examiner: RuleContext<Driver>,
 ): Test<Script> {
   const limitMs = test.timeLimitMs ?? DEFAULT_LIMIT_MS;
   async function examine(world: ScriptWorld<Driver>, plan: unknown, run: GoRun): Promise<void> {
@@ -68,7 +74,7 @@ export function underRule<Driver, Script extends { readonly world: ScriptWorld<D
       const isCourseTest = (): boolean => examiner.rules(test.id, run.year).use === 'counts';
       const options = { isCourseTest, needsSilence: examiner.needsSilence };
       return withKill(world, run, (own) => examine(own, plan, run), options).catch((error: unknown) => {
-        throw diagnosed(error, world, run);
+        throw withDiagnosis(error, world, run);
       });
     },
   };
@@ -89,7 +95,7 @@ async function stoppable<Driver>(
       world.watch(undefined);
       reject(error as Error);
     };
-    const own = overriding(world, {
+    const own = withOverriddenMembers(world, {
       sleep: (ms) => gated(world.sleep(ms)),
       until: (condition, options) => gated(world.until(condition, options)),
       invoke: (node, name, body) => gated(world.invoke(node, name, body)),
@@ -104,7 +110,7 @@ async function stoppable<Driver>(
 
 /** A cost that is only advice doesn't end the script, which may still find a safety violation. */
 function withAdvice<Driver>(world: ScriptWorld<Driver>, run: GoRun): ScriptWorld<Driver> {
-  return overriding(world, {
+  return withOverriddenMembers(world, {
     bound(name, value, bound) {
       try {
         world.bound(name, value, bound);
@@ -129,7 +135,7 @@ async function supervise(world: ScriptWorld, run: GoRun, limitMs: () => number):
     const isOver = isStorm || events > RUNAWAY.events || bytes > RUNAWAY.bytes;
     return isOver ? broken('bounded work/runaway', {}, { kind: 'budget' }) : run.failure;
   };
-  return world.fail(await eventually(world, excess, LOOK_MS));
+  return world.fail(await eventually(world, excess, POLL_MS));
 }
 
 /** Waits without a deadline. Something else must end the run if the condition never holds. */
@@ -154,7 +160,7 @@ export async function loseMessagesAsInYear(
   if (!run.year.losesMoreMessages) world.network.use(labrpc({ longDelays }));
 }
 
-async function endFaults(world: ScriptWorld, run: GoRun, needs: Ability): Promise<void> {
+async function endFaults(world: ScriptWorld, run: GoRun, needs: Capability): Promise<void> {
   world.network.heal();
   for (const node of world.nodes) {
     world.resume(node);
@@ -165,8 +171,8 @@ async function endFaults(world: ScriptWorld, run: GoRun, needs: Ability): Promis
   if (needs === 'elect' || needs === 'commit') return;
   // A restart would hide a deadlock, so the watchdog gets its time first.
   for (const node of world.servers) {
-    const look = currentLookOn(run, node);
-    await eventually(world, () => look.hasReturned() || !world.isUp(node) || run.failure, LOOK_MS);
+    const look = pendingGetStateOn(run, node);
+    await eventually(world, () => look.hasReturned() || !world.isUp(node) || run.failure, POLL_MS);
   }
   // A restart ends any backlog of calls that the faults have caused. Code that saves nothing isn't ready for one.
   const hasSaved = run.servers.values().some(({ saved }) => saved.state !== '');
@@ -175,7 +181,7 @@ async function endFaults(world: ScriptWorld, run: GoRun, needs: Ability): Promis
 }
 
 /** Recognizes the skeleton in a timeout, or adds the goroutines that are blocked. */
-export function diagnosed(error: unknown, world: ScriptWorld, run: GoRun): unknown {
+export function withDiagnosis(error: unknown, world: ScriptWorld, run: GoRun): unknown {
   const violation = ViolationError.violationOf(error);
   if (violation?.kind !== 'liveness' || violation.phrase?.id === 'go/no deadlock/Kill') return error;
   const servers = world.nodes.flatMap((node) => (world.isUp(node) ? (run.servers.get(node) ?? []) : []));

@@ -2,10 +2,10 @@ import { Reads } from './reads.ts';
 import type { Layout, LayoutOf } from './symbols.ts';
 
 const WORD = 8;
-const MOST_ITEMS = 16;
+const MAX_ITEMS = 16;
 const SLOTS_IN_GROUP = 8;
-const MOST_CHARACTERS = 60;
-const MOST_DEPTH = 4;
+const MAX_CHARACTERS = 60;
+const MAX_DEPTH = 4;
 /** A type's own description is followed by those of a map's key, element and group of slots. */
 const GROUP_OF_MAP = 64;
 /** `time.Time` counts from 1885 or from the year 1. Our clock starts one millisecond after 2025 begins. */
@@ -59,7 +59,7 @@ export class Values {
 
   /** Formats the value at an address. */
   text(at: number, layout: Layout, depth = 0): string {
-    if (depth > MOST_DEPTH) return '…';
+    if (depth > MAX_DEPTH) return '…';
     const inner = (place: number, type: number): string => this.text(place, this.#layoutOf(type), depth + 1);
     switch (layout.Kind) {
       case 'struct':
@@ -81,8 +81,8 @@ export class Values {
 
   /** Like {@link text}, but keeps the end of a long string, where an append changes it. */
   ending(at: number, layout: Layout): string {
-    if (layout.Kind !== 'string' || this.word(at + WORD) <= MOST_CHARACTERS) return this.text(at, layout);
-    const size = MOST_CHARACTERS / 2;
+    if (layout.Kind !== 'string' || this.word(at + WORD) <= MAX_CHARACTERS) return this.text(at, layout);
+    const size = MAX_CHARACTERS / 2;
     const from = this.word(at) + this.word(at + WORD) - size;
     return JSON.stringify(`…${this.#memory.toString('utf8', from, from + size)}`);
   }
@@ -131,7 +131,7 @@ export class Values {
   #scalar(at: number, { Kind, Name, Size }: Layout): string {
     if (Kind === 'string') {
       const [from, length] = [this.word(at), this.word(at + WORD)];
-      const shown = Math.min(length, MOST_CHARACTERS);
+      const shown = Math.min(length, MAX_CHARACTERS);
       const text = this.#memory.toString('utf8', from, from + shown);
       return JSON.stringify(length > shown ? `${text}…` : text);
     }
@@ -169,7 +169,7 @@ export class Values {
   #list(first: number, length: number, element: number, inner: Inner): string {
     const { Kind, Size } = this.#layoutOf(element);
     if (Kind === 'uint8') return `[${length}]byte`;
-    const from = Math.max(0, length - MOST_ITEMS);
+    const from = Math.max(0, length - MAX_ITEMS);
     const items = Array.from({ length: length - from }, (_, i) => inner(first + (from + i) * Size, element));
     return `[${[...(from === 0 ? [] : [`… (${from})`]), ...items].join(', ')}]`;
   }

@@ -10,7 +10,7 @@ const WARNINGS = [
   'labgob/Encode',
   'labgob/Decode',
 ] as const;
-const MOST_EXPLAINED = 3;
+const MAX_EXPLAINED = 3;
 
 /** The warnings of labgob in one run. */
 export class Warnings {
@@ -34,6 +34,6 @@ export class Warnings {
   explain(): Finding[] {
     const field = this.#staleField;
     const stale = field === undefined ? [] : [say('labgob/old value', { field })];
-    return [...this.#losses, ...stale].slice(0, MOST_EXPLAINED).map((loss) => ({ evidence: [loss] }));
+    return [...this.#losses, ...stale].slice(0, MAX_EXPLAINED).map((loss) => ({ evidence: [loss] }));
   }
 }

@@ -1,7 +1,7 @@
 import type { Timer } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
 import { raiseDoubt } from './doubts.ts';
-import { endRun, savedOn, withStack, type GoFailed, type GoRun } from './judging.ts';
+import { endRun, persistedStateOf, withStack, type GoFailed, type GoRun } from './judging.ts';
 import { CALL } from './server.ts';
 import { broken, say } from './words.ts';
 
@@ -35,7 +35,7 @@ export class Watchdog {
   /** @param blockedLook the number of the call of `GetState` that is blocked, if any. */
   stepped(blockedLook: number | undefined): void {
     const { id } = this.#context.host;
-    const { state, snapshot } = savedOn(this.#run, id);
+    const { state, snapshot } = persistedStateOf(this.#run, id);
     if (state.length < this.#lastSize && snapshot !== '' && snapshot !== this.#lastSnapshot)
       this.#run.hasCompacted = true;
     this.#lastSize = state.length;

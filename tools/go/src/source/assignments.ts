@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { hasBegun } from './skeleton.ts';
+import { isLabStarted } from './skeleton.ts';
 import { packagesWith, type Files } from './solution.ts';
 
 /**
@@ -14,6 +14,6 @@ export function assignmentOf(lab: string, files: Files): Files | undefined {
   const [only, ...others] = copies
     .values()
     .map((copy) => new Map(copy))
-    .filter((copy) => hasBegun(lab, copy));
+    .filter((copy) => isLabStarted(lab, copy));
   return others.length === 0 ? only : undefined;
 }

@@ -21,9 +21,9 @@ const OF_SKELETON = new RegExp(
 );
 
 /** Returns the reason to doubt that these errors of the compiler are the student's fault, if there is one. */
-export function doubtAbout(errors: string, files: Files): string | undefined {
+export function reasonToDoubtErrors(errors: string, files: Files): string | undefined {
   if (errors.includes(': syntax error: ')) return undefined;
-  const [name, path] = leftOut(errors, files) ?? [];
+  const [name, path] = findExcludedDeclaration(errors, files) ?? [];
   if (path !== undefined && isConditional(path, files.get(path) ?? '')) return forOtherSystems(path);
   if (path !== undefined)
     return (
@@ -63,7 +63,10 @@ export function forOtherSystems(path: string): string {
 }
 
 /** Finds a name that the compiler misses, although a file of the right package declares it. */
-export function leftOut(errors: string, files: Files): [name: string, path: string] | undefined {
+export function findExcludedDeclaration(
+  errors: string,
+  files: Files,
+): [name: string, path: string] | undefined {
   for (const [, file = '', from, name = ''] of errors.matchAll(
     /^(.+\.go):\d+:\d+: undefined: (?:(\w+)\.)?(\w+)$/gm,
   )) {

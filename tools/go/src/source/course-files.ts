@@ -2,8 +2,8 @@ import { show } from '@lockstep/test-harness/load';
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import { COURSE_DIGESTS } from './course-digests.ts';
-import { filesIn, isTesters, type Files, type Solution } from './solution.ts';
-import { closing, declarationsOf, importsOf, tokensOf, type Token } from './tokens.ts';
+import { filesIn, isTesterFile, type Files, type Solution } from './solution.ts';
+import { closingBracketOf, declarationsOf, importsOf, tokensOf, type Token } from './tokens.ts';
 
 /* Tells the course's files from the student's, and notices if the student has changed what the course's files do. */
 
@@ -56,7 +56,7 @@ export function ownFiles(files: Files, solution: Solution): Map<string, string> 
   const own = new Map<string, string>();
   // The loop also visits the folders that it adds.
   for (const folder of folders) {
-    for (const [path, text] of filesIn(files, folder).filter((file) => !isTesters(...file))) {
+    for (const [path, text] of filesIn(files, folder).filter((file) => !isTesterFile(...file))) {
       own.set(path, text);
       const imported = importsOf(tokensOf(text)).map((quoted) => posix.basename(quoted.text.slice(1, -1)));
       for (const one of candidates) if (imported.includes(posix.basename(one))) folders.add(one);
@@ -68,14 +68,14 @@ export function ownFiles(files: Files, solution: Solution): Map<string, string> 
 function replacedFiles(files: Files): [group: string, path: string, source: string][] {
   return [...files].flatMap(([path, source]) =>
     Object.entries(REPLACED)
-      .filter(([group, pattern]) => pattern.test(path) && (group !== 'tester' || isTesters(path, source)))
+      .filter(([group, pattern]) => pattern.test(path) && (group !== 'tester' || isTesterFile(path, source)))
       .map(([group]): [string, string, string] => [group, path, source]),
   );
 }
 
 /** A method goes by its own name, and a group of constants by its first. */
 function nameOf(tokens: readonly Token[]): string {
-  const from = tokens[0]?.text === 'func' && tokens[1]?.text === '(' ? closing(tokens, 1) + 1 : 1;
+  const from = tokens[0]?.text === 'func' && tokens[1]?.text === '(' ? closingBracketOf(tokens, 1) + 1 : 1;
   return tokens.slice(from).find(({ text }) => text !== '(')?.text ?? '';
 }
 
@@ -91,10 +91,10 @@ function normalized(tokens: readonly Token[]): string[] {
     if (isCall && /^(?:Sprintf?|Fatal(?:f|ln)?|panic)$/.test(text)) {
       if (line.at(-1) === '.') line.length -= 2;
       line.push(text.startsWith('Sprint') ? '""' : 'fail');
-      i = closing(tokens, i + 1);
+      i = closingBracketOf(tokens, i + 1);
     } else if (isCall && PRINTS.test(text)) {
       line.length = 0;
-      i = closing(tokens, i + 1);
+      i = closingBracketOf(tokens, i + 1);
     } else if (text === '\n' || text === '{') lines.push(...(text === '{' ? [['{']] : []), []);
     else line.push(/^["`]/.test(text) ? '""' : text);
   }

@@ -1,11 +1,11 @@
-import { declaredNames, filesIn, wordsOf, type Files } from './solution.ts';
+import { declaredNames, filesIn, identifiersOf, type Files } from './solution.ts';
 
 /** Stands in for the skeleton's util.go, which students don't upload unless they have changed it. */
 export function missingDebugPrints(files: Files, folder: string): string[] {
   const all = filesIn(files, folder);
   if (all.some(([path]) => `/${path}`.endsWith('/util.go'))) return [];
   const texts = all.map(([, text]) => text);
-  const [declared, used] = [declaredNames(texts), wordsOf(texts)];
+  const [declared, used] = [declaredNames(texts), identifiersOf(texts)];
   const code = texts.join('\n');
   const hasDotImport = /^[ \t]*(?:import )?\. "/m.test(code);
   if (declared.has('DPrintf') || hasDotImport) return [];

@@ -3,19 +3,19 @@
  * compiler misses something that such a file has, the build tries again with it.
  */
 import { posix } from 'node:path';
-import { leftOut } from './blame.ts';
+import { findExcludedDeclaration } from './blame.ts';
 import { isConditional } from './other-systems.ts';
-import { filesIn, isPersister, isTesters, type Files } from './solution.ts';
+import { filesIn, isPersister, isTesterFile, type Files } from './solution.ts';
 import { placeOf, type Fallbacks } from './workspace.ts';
 
 /** Returns the fallbacks for the next attempt, or nothing if no other file can help. */
 export function nextFallbacks(errors: string, files: Files, tried: Fallbacks): Fallbacks | undefined {
-  const path = leftOut(errors, files)?.[1] ?? excludedFile(errors, files);
+  const path = findExcludedDeclaration(errors, files)?.[1] ?? excludedFile(errors, files);
   if (path === undefined) return undefined;
   const [folder, text] = [posix.dirname(path), files.get(path) ?? ''];
-  if (!isPersister(path) && (path.endsWith('_test.go') || isTesters(path, text))) {
+  if (!isPersister(path) && (path.endsWith('_test.go') || isTesterFile(path, text))) {
     // The tester's files need each other.
-    const testers = filesIn(files, folder).filter((file) => isTesters(...file) && !isPersister(file[0]));
+    const testers = filesIn(files, folder).filter((file) => isTesterFile(...file) && !isPersister(file[0]));
     const added = [path, ...testers.map(([one]) => one)].filter((one) => !tried.testers.includes(one));
     return added.length === 0 ? undefined : { ...tried, testers: [...tried.testers, ...new Set(added)] };
   }

@@ -1,7 +1,7 @@
 /* Any lab's package can import any other's, if only for its `DPrintf`. It must then compile with our tester. */
 import { posix } from 'node:path';
 import { addedMethods } from './persister.ts';
-import { declaredNames, filesIn, ownTexts, type Files, type Workbench } from './solution.ts';
+import { declaredNames, filesIn, ownTexts, type Files, type BaseWorkspace } from './solution.ts';
 
 const LAB_CLAUSE = /^package (?:mr|raft|rsm|lock|kvsrv|kvraft|raftkv|shard(?:kv|grp|ctrler|master))\b/m;
 const [PERSISTER, CLERK] = ['tester1/persister.go', 'kvtest1/kvtest.go'];
@@ -14,7 +14,7 @@ export function isLabPackage(files: Files, folder: string): boolean {
 }
 
 /** If a folder has the package of a lab that isn't being tested, gives it what that lab's own build would. */
-export function addOtherLab(bench: Workbench, files: Files, folder: string): void {
+export function addOtherLab(bench: BaseWorkspace, files: Files, folder: string): void {
   if (!isLabPackage(files, folder)) return;
   addTester(bench, files, folder);
   const ours = bench.files.get(PERSISTER) ?? '';
@@ -23,7 +23,7 @@ export function addOtherLab(bench: Workbench, files: Files, folder: string): voi
 }
 
 /** Gives a compiled package the names that it may use from its tester's files. */
-export function addTester(bench: Workbench, files: Files, folder: string, more = ''): void {
+export function addTester(bench: BaseWorkspace, files: Files, folder: string, more = ''): void {
   const texts = ownTexts(files, folder);
   const place = bench.placeOf(folder);
   const clause = /^package (?!main\b)\w+/m.exec(texts.join('\n'))?.[0];

@@ -9,7 +9,7 @@ export function isConditional(path: string, text: string): boolean {
 }
 
 /** Renames and edits a package's files, so that a build for WebAssembly chooses those of the closest system. */
-export function ported(files: readonly (readonly [string, string])[]): [path: string, text: string][] {
+export function portToWasm(files: readonly (readonly [string, string])[]): [path: string, text: string][] {
   const [tags, suffix] = fitsAsInBrowser(files)
     ? [/\bjs\b/g, /(?<=_js)\.go$/]
     : [/\b(?:linux|unix)\b/g, /(?<=_linux)\.go$/];

@@ -1,6 +1,14 @@
 import { posix } from 'node:path';
 import { declaredNames } from './solution.ts';
-import { closing, declarationsOf, edited, importsOf, tokensOf, type Edit, type Token } from './tokens.ts';
+import {
+  closingBracketOf,
+  declarationsOf,
+  applyEdits,
+  importsOf,
+  tokensOf,
+  type Edit,
+  type Token,
+} from './tokens.ts';
 
 const NOT_ADDED = /^(?:package|import|type Persister|func MakePersister|func \([^)]* Persister \)) /;
 
@@ -13,7 +21,9 @@ export function addedMethods(theirs: string, ours: string): string[] {
   const imported = new Set(importsOf(tokensOf(theirs)).map(({ text }) => posix.basename(text.slice(1, -1))));
   return methodsOf(theirs).flatMap(({ name, receiver, tokens }) => {
     const [first, last] = [tokens[0], tokens.at(-1)];
-    const body = tokens.find(({ text }, i) => text === '{' && closing(tokens, i) === tokens.length - 1);
+    const body = tokens.find(
+      ({ text }, i) => text === '{' && closingBracketOf(tokens, i) === tokens.length - 1,
+    );
     const isPlain = !tokens.some(({ text }, i) => imported.has(text) && tokens[i + 1]?.text === '.');
     if (known.has(name) || !isPlain || first === undefined || last === undefined || body === undefined)
       return [];
@@ -21,7 +31,7 @@ export function addedMethods(theirs: string, ours: string): string[] {
       .filter(({ text }) => text === 'clone')
       .map(({ at }) => ({ at, length: 1, text: 'lockstepC' }));
     const edits = [{ at: body.at + 1, text: ` defer ${receiver}.lockstepSave();` }, ...clones];
-    return [edited(theirs.slice(0, last.at + 1), edits).slice(first.at)];
+    return [applyEdits(theirs.slice(0, last.at + 1), edits).slice(first.at)];
   });
 }
 
@@ -31,7 +41,7 @@ export function addedMethods(theirs: string, ours: string): string[] {
  *
  * @param others the code that may use it.
  */
-export function besidesPersister(theirs: string, others: readonly string[]): string | undefined {
+export function extraPersisterDeclarations(theirs: string, others: readonly string[]): string | undefined {
   const all = declarationsOf(tokensOf(theirs));
   const textOf = (tokens: readonly Token[]): string => tokens.map(({ text }) => text).join(' ');
   const candidates = all.flatMap((tokens) => {
@@ -58,7 +68,7 @@ export function besidesPersister(theirs: string, others: readonly string[]): str
       return !code.includes(` ${name} . `);
     });
   });
-  return edited(
+  return applyEdits(
     theirs,
     blanks.map((tokens) => blanked(theirs, tokens)),
   );

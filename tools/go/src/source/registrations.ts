@@ -3,7 +3,7 @@
  * that only the controller registers, or read its disk before it calls Register. Our machines share nothing, so each
  * registers all types when it boots.
  */
-import { closing, declarationsOf, type Edit, type Token } from './tokens.ts';
+import { closingBracketOf, declarationsOf, type Edit, type Token } from './tokens.ts';
 
 const BUILT_IN =
   /^(?:map|any|interface|struct|string|bool|byte|u?int\d*|float\d+|make|new|\d+|""|[&*.(){}[\]])$/;
@@ -22,7 +22,7 @@ export function earlyRegistrations(tokens: readonly Token[], globals: ReadonlySe
     if (first?.text !== 'func' || words[1] === 'init') return [];
     const calls = words.flatMap((word, i) => {
       if (!packages.has(word) || words.slice(i + 1, i + 4).join('') !== '.Register(') return [];
-      const argument = words.slice(i + 4, closing(declaration, i + 3));
+      const argument = words.slice(i + 4, closingBracketOf(declaration, i + 3));
       return isEmptyValue(argument, globals)
         ? `${word}.Register(${argument.join(' ').replace(/\B | \B/g, '')})`
         : [];

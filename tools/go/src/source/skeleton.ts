@@ -1,5 +1,5 @@
 import { ownTexts, packagesWith, type Files } from './solution.ts';
-import { closing, declarationsOf, tokensOf } from './tokens.ts';
+import { closingBracketOf, declarationsOf, tokensOf } from './tokens.ts';
 
 /** For each of a lab's packages, the functions and structs that MIT's skeleton leaves for the student to fill in. */
 const BLANKS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
@@ -57,7 +57,7 @@ const FILLER =
   /^(?:[^\w"]|""|[01]|return|var|if|len|nil|true|int|bool|data|index|term|is[lL]eader|rpc|ErrWrongLeader|ErrNoKey)$/;
 
 /** A function that the code needs, and that is still as the skeleton left it. */
-export interface Blank {
+export interface SkeletonStub {
   readonly name: string;
   /** Its file and line. */
   readonly place: string;
@@ -66,7 +66,7 @@ export interface Blank {
 }
 
 /** Finds the blanks in a program's files. */
-export function blanksIn(files: Files): Blank[] {
+export function stubsIn(files: Files): SkeletonStub[] {
   const bodies = [...files].flatMap(([path, text]) => {
     const clause = /^package (\w+)/m.exec(text)?.[1];
     return bodiesIn(text).map((body) => ({ ...body, path, clause }));
@@ -95,7 +95,7 @@ export function blanksIn(files: Files): Blank[] {
 }
 
 /** Every clone has the skeletons of all labs. A lab is begun once one of its blanks is filled in, or all are gone. */
-export function hasBegun(lab: string, files: Files): boolean {
+export function isLabStarted(lab: string, files: Files): boolean {
   return Object.entries(BLANKS[lab] ?? {}).some(([name, blanks]) =>
     packagesWith(files, new RegExp(`^package (?:${name})\\b`, 'm')).some((folder) => {
       const sizes = new Map(
@@ -117,13 +117,13 @@ function bodiesIn(source: string): { name: string; at: number; isHandler: boolea
       /^(?:func|type) (?:\( [^)]*?(\w+) \) )?(\w+)/.exec(words.slice(0, 8).join(' ')) ?? [];
     if (name === undefined) return [];
     let open = 0;
-    for (let i = 0; i < tokens.length; i = closing(tokens, i) + 1) open = i;
+    for (let i = 0; i < tokens.length; i = closingBracketOf(tokens, i) + 1) open = i;
     const body = words.slice(open + 1, -1).filter((word) => word !== '\n' && word !== '.');
     return {
       name: receiver === undefined ? name : `${receiver}.${name}`,
       at: tokens[0]?.at ?? 0,
       isHandler: /, \w+ \* [\w .]+ \)$/.test(words.slice(0, open).join(' ')),
-      ...(words[open] === '{' && closing(tokens, open) < tokens.length && { words: body }),
+      ...(words[open] === '{' && closingBracketOf(tokens, open) < tokens.length && { words: body }),
     };
   });
 }

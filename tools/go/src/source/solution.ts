@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
-import type { Year, Words } from '../years.ts';
-import { closing, declarationsOf, importsOf, tokensOf } from './tokens.ts';
+import type { Year, Identifiers } from '../years.ts';
+import { closingBracketOf, declarationsOf, importsOf, tokensOf } from './tokens.ts';
 
 const IN_A_LAB = /^(?:kvraft|shardkv)1?\//;
 
@@ -26,7 +26,7 @@ export interface Solution {
   /** The folders in which MIT's tests run the code, by role. By default, a program's name stands for its `folder`. */
   readonly testFolders?: (year: Year) => Readonly<Record<string, string>>;
   /** Adds the main package, and whatever else the year's tester supplies. */
-  assemble(bench: Workbench, year: Year): void;
+  assemble(bench: BaseWorkspace, year: Year): void;
   /** For a lab that covers several of MIT's. Each is compiled on its own, instead of this solution. */
   readonly programs?: (year: Year) => readonly LabProgram[];
 }
@@ -50,7 +50,7 @@ export function programsOf(solution: Solution, year: Year): readonly LabProgram[
 }
 
 /** A workspace that has our guest packages and the student's, but no main package yet. */
-export interface Workbench {
+export interface BaseWorkspace {
   readonly files: Map<string, string>;
   /** Returns the import path of one of the submission's folders. */
   placeOf(folder: string): string;
@@ -76,7 +76,7 @@ export function isPersister(path: string): boolean {
 }
 
 /** Reports whether a file is the course's tester or Persister, which Lockstep replaces. */
-export function isTesters(path: string, text: string): boolean {
+export function isTesterFile(path: string, text: string): boolean {
   const name = posix.basename(path);
   if (isPersister(path)) return /^type Persister struct/m.test(text);
   if (name === 'server.go') return /^type (?:rfsrv|rsmSrv) struct/m.test(text);
@@ -96,7 +96,7 @@ export function isTesters(path: string, text: string): boolean {
 
 /** Returns the texts of the student's files in a package. */
 export function ownTexts(files: Files, folder: string): string[] {
-  return filesIn(files, folder).flatMap(([path, text]) => (isTesters(path, text) ? [] : [text]));
+  return filesIn(files, folder).flatMap(([path, text]) => (isTesterFile(path, text) ? [] : [text]));
 }
 
 /** Returns the folders that have a file which matches all patterns. Like Go, it prefers those without an underscore. */
@@ -118,7 +118,7 @@ export function usualFolders(folders: readonly string[], name: RegExp): readonly
 }
 
 /** Returns the words by which a year is recognized. */
-export function wordsOf(texts: readonly string[]): Words {
+export function identifiersOf(texts: readonly string[]): Identifiers {
   const words = texts.flatMap(tokensOf).map(({ text }) => text);
   const methods = words.filter((_, i) => words[i - 1] === ')' && words[i + 1] === '(');
   return new Set([...words, ...methods.map((name) => `${name}()`)]);
@@ -132,7 +132,9 @@ export function declaredNames(texts: readonly string[], keyword?: 'var'): Set<st
   return new Set(
     declarations.flatMap((tokens) => {
       const isGroup = tokens[1]?.text === '(' && tokens[0]?.text !== 'func';
-      const lines = isGroup ? declarationsOf(tokens.slice(2, closing(tokens, 1))) : [tokens.slice(1)];
+      const lines = isGroup
+        ? declarationsOf(tokens.slice(2, closingBracketOf(tokens, 1)))
+        : [tokens.slice(1)];
       return lines.flatMap(([name]) => name?.text ?? []);
     }),
   );
@@ -169,7 +171,7 @@ export function borrowedDeclarations(files: Files, folder: string): string[] {
     ([path]) => posix.dirname(path) === folder && /(?:^|\/)[^_/][^/]*\.go$/.test(path),
   );
   const isDropped = ([path, text]: readonly [string, string]): boolean =>
-    path.endsWith('_test.go') || isTesters(path, text);
+    path.endsWith('_test.go') || isTesterFile(path, text);
   const used = new Set(
     all.flatMap((file) => (isDropped(file) ? [] : tokensOf(file[1]).map(({ text }) => text))),
   );

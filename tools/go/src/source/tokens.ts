@@ -20,7 +20,7 @@ export function tokensOf(source: string): Token[] {
 }
 
 /** Returns the position of the bracket that closes the one at `open`. For any other token, returns `open`. */
-export function closing(tokens: readonly Token[], open: number): number {
+export function closingBracketOf(tokens: readonly Token[], open: number): number {
   let depth = 0;
   for (let i = open; i < tokens.length; i++) {
     const text = tokens[i]?.text;
@@ -34,7 +34,7 @@ export function closing(tokens: readonly Token[], open: number): number {
 /** Splits a file into its top-level declarations. */
 export function declarationsOf(tokens: readonly Token[]): Token[][] {
   const all: Token[][] = [];
-  for (let from = 0, i = 0; i <= tokens.length; i = Math.max(i, closing(tokens, i)) + 1) {
+  for (let from = 0, i = 0; i <= tokens.length; i = Math.max(i, closingBracketOf(tokens, i)) + 1) {
     if (i < tokens.length && tokens[i]?.text !== '\n' && tokens[i]?.text !== ';') continue;
     if (i > from) all.push(tokens.slice(from, i));
     from = i + 1;
@@ -57,7 +57,7 @@ export interface Edit {
 }
 
 /** Applies edits that don't overlap. */
-export function edited(source: string, edits: readonly Edit[]): string {
+export function applyEdits(source: string, edits: readonly Edit[]): string {
   let result = '';
   let from = 0;
   for (const { at, text, length = 0 } of edits.toSorted((a, b) => a.at - b.at)) {

@@ -4,8 +4,8 @@ import { join, posix, sep } from 'node:path';
 import type { Year } from '../years.ts';
 import { missingDebugPrints } from './debug-prints.ts';
 import { addOtherLab, isLabPackage, useClerkTypes } from './other-labs.ts';
-import { ported, isConditional } from './other-systems.ts';
-import { besidesPersister } from './persister.ts';
+import { portToWasm, isConditional } from './other-systems.ts';
+import { extraPersisterDeclarations } from './persister.ts';
 import { earlyRegistrations } from './registrations.ts';
 import { replacedPackage } from './replacements.ts';
 import {
@@ -13,14 +13,14 @@ import {
   declaredNames,
   filesIn,
   isPersister,
-  isTesters,
+  isTesterFile,
   languageVersion,
   manifestsOf,
   ownTexts,
   vendoredVersion,
 } from './solution.ts';
-import type { Files, Solution, Workbench } from './solution.ts';
-import { edited, importsOf, tokensOf } from './tokens.ts';
+import type { Files, Solution, BaseWorkspace } from './solution.ts';
+import { applyEdits, importsOf, tokensOf } from './tokens.ts';
 
 /*
  * A workspace has everything that the compiler may see. Our module, `lockstep`, is at its root. The module `solution`
@@ -28,13 +28,13 @@ import { edited, importsOf, tokensOf } from './tokens.ts';
  */
 
 /** A submission that can't be compiled, with the reason. */
-export class Unbuildable extends Error {}
+export class UnbuildableError extends Error {}
 
 /** A submission that lacks code which the student's machine may have, or has code that we couldn't read. */
-export class Incomplete extends Unbuildable {}
+export class IncompleteSubmissionError extends UnbuildableError {}
 
 /** A submission that `go test` may compile, with a feature that we can't allow. The message has a remedy. */
-export class Unsupported extends Unbuildable {}
+export class UnsupportedFeatureError extends UnbuildableError {}
 
 /** What {@link makeWorkspace} needs besides the solution. */
 export interface WorkspaceOptions {
@@ -59,7 +59,7 @@ export const NO_FALLBACKS: Fallbacks = { testers: [], toPort: [] };
 /** A workspace's file with more flags for `go build`, one on each line. */
 export const FLAGS = 'flags.txt';
 /** Up to this version, Go only added to the language, such as the generics that the hooks for races need. */
-export const LEAST_LANGUAGE = 21;
+export const MIN_LANGUAGE_VERSION = 21;
 
 const GUEST = join(REPO_ROOT, 'tools', 'go', 'guest');
 const KV_TESTS = 'kvtest1/tests.go';
@@ -67,7 +67,7 @@ const REPLACED = ['labrpc', 'labgob', 'tester1', 'kvtest1'];
 /** The course's packages that we supply only if the folder lacks them, by the end of their import path. */
 export const SUPPLIED = ['raftapi', 'kvsrv1/rpc'];
 
-/** Returns the files to compile. Throws {@link Unbuildable} if an import can't be found. */
+/** Returns the files to compile. Throws {@link UnbuildableError} if an import can't be found. */
 export function makeWorkspace(
   files: Files,
   solution: Solution,
@@ -93,7 +93,9 @@ export function makeWorkspace(
     if (ours !== undefined) return `lockstep/${ours}`;
     // Go may leave such a file out. If it doesn't, it reports the file's missing imports by itself.
     if (isConditional(from, files.get(from) ?? '')) return path;
-    throw new (path === 'C' ? Unsupported : Incomplete)(describeMissing(files, from, path));
+    throw new (path === 'C' ? UnsupportedFeatureError : IncompleteSubmissionError)(
+      describeMissing(files, from, path),
+    );
   };
   const isOneProcess = !(solution.hasProcesses ?? options.year.hasProcesses);
   const { testers, toPort } = options.fallbacks ?? NO_FALLBACKS;
@@ -105,7 +107,10 @@ export function makeWorkspace(
     // A lab may import an earlier lab's store, but its tests don't start that.
     const isStarted = solution.packages.includes(folder) || !globals.has('StartKVServer');
     const usual = hasTester ? withoutTester(files, folder, solution) : filesIn(files, folder);
-    const chosen = [...(toPort.includes(folder) ? ported(usual) : usual), ...keptIn(files, folder, testers)];
+    const chosen = [
+      ...(toPort.includes(folder) ? portToWasm(usual) : usual),
+      ...keptIn(files, folder, testers),
+    ];
     for (const [path, text] of chosen) {
       const tokens = tokensOf(text);
       const imports = importsOf(tokens).map(({ text: quoted, at }) => ({
@@ -114,7 +119,7 @@ export function makeWorkspace(
         text: JSON.stringify(resolve(quoted.slice(1, -1), path)),
       }));
       const early = isOneProcess && isStarted ? earlyRegistrations(tokens, globals) : [];
-      workspace.set(placeOf(path), edited(text, [...imports, ...early]));
+      workspace.set(placeOf(path), applyEdits(text, [...imports, ...early]));
       const name = tokens[1]?.text ?? 'main';
       if (borrowed.length > 0 && name !== 'main')
         workspace.set(
@@ -123,7 +128,7 @@ export function makeWorkspace(
         );
     }
   }
-  const bench: Workbench = {
+  const bench: BaseWorkspace = {
     files: workspace,
     placeOf,
     glue,
@@ -164,7 +169,7 @@ function languageFlag(
   if (version === undefined) return [];
   // With a file's name, `placeOf` cleans the whole folder, even one such as `nats.go`.
   const place = posix.dirname(placeOf(`${folder}/any.go`));
-  return [`-gcflags=${place}=-lang=go1.${Math.min(Math.max(version, LEAST_LANGUAGE), minor)}`];
+  return [`-gcflags=${place}=-lang=go1.${Math.min(Math.max(version, MIN_LANGUAGE_VERSION), minor)}`];
 }
 
 function withoutTester(files: Files, folder: string, solution: Solution): [path: string, text: string][] {
@@ -176,10 +181,10 @@ function withoutTester(files: Files, folder: string, solution: Solution): [path:
       ),
     );
   return filesIn(files, folder).flatMap(([path, text]): [string, string][] => {
-    if (!isTesters(path, text)) return [[path, text]];
+    if (!isTesterFile(path, text)) return [[path, text]];
     // Only a Raft that the lab starts gets our Persister.
     if (isPersister(path) && !solution.withTester.includes(folder)) return [[path, text]];
-    const added = isPersister(path) ? besidesPersister(text, users()) : undefined;
+    const added = isPersister(path) ? extraPersisterDeclarations(text, users()) : undefined;
     return added === undefined ? [] : [[path, added]];
   });
 }

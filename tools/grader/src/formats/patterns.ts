@@ -1,7 +1,7 @@
 import type { LabConfig } from './schema.ts';
 
 /** True if a test id matches a pattern, in which `*` matches anything. */
-export function fitsPattern(id: string, pattern: string): boolean {
+export function matchesPattern(id: string, pattern: string): boolean {
   const escaped = pattern.split('*').map(RegExp.escape).join('.*');
   return new RegExp(`^${escaped}$`).test(id);
 }
@@ -12,6 +12,6 @@ export function patternsOf({ tests = [], points = {}, seeds = {} }: LabConfig): 
 }
 
 /** The value of the last matching pattern. */
-export function lastFitting<T>(id: string, values: Readonly<Record<string, T>> = {}): T | undefined {
-  return Object.entries(values).findLast(([pattern]) => fitsPattern(id, pattern))?.[1];
+export function lastMatchingValue<T>(id: string, values: Readonly<Record<string, T>> = {}): T | undefined {
+  return Object.entries(values).findLast(([pattern]) => matchesPattern(id, pattern))?.[1];
 }

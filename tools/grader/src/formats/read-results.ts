@@ -1,9 +1,9 @@
-import { PastLimit } from '@lockstep/files';
+import { SizeLimitError } from '@lockstep/files';
 import { readJson, RESULTS_LIMIT } from '@lockstep/runs';
 import { parseResults } from '../migrations/results.ts';
 import { timesSchema, type Results, type Times } from './results.ts';
 
-/** Reads a results file with any name. Returns `undefined` if it is missing or invalid. Throws {@link PastLimit}. */
+/** Reads a results file with any name. Returns `undefined` if it is missing or invalid. Throws {@link SizeLimitError}. */
 export function readResults(file: string): Results | undefined {
   return readValid(file, parseResults);
 }
@@ -17,7 +17,7 @@ function readValid<T>(file: string, parse: (data: unknown) => T): T | undefined 
   try {
     return parse(readJson(file, RESULTS_LIMIT));
   } catch (error) {
-    if (error instanceof PastLimit) throw error;
+    if (error instanceof SizeLimitError) throw error;
     return undefined;
   }
 }

@@ -487,7 +487,7 @@ export const timesSchema = z.strictObject({
 export type Times = z.infer<typeof timesSchema>;
 
 /** A graded class: the contents of `results.json` and `times.json`. */
-export interface Graded {
+export interface GradedClass {
   readonly results: Results;
   readonly times: Times;
   /** The failure files by their paths in the output folder. Empty if `onFailure` received them. */

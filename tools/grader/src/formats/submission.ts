@@ -1,5 +1,5 @@
 import type { Sources } from '@lockstep/test-harness/load';
-import type { Handin } from '@lockstep/test-harness/runner';
+import type { SubmissionLocation } from '@lockstep/test-harness/runner';
 import type { Hold } from './holds.ts';
 import type { GradedCommit } from './commit.ts';
 
@@ -25,7 +25,7 @@ export interface Submission {
    * their paths instead.
    */
   readonly name: string;
-  readonly handin: Handin;
+  readonly handin: SubmissionLocation;
   /** Sources to grade instead of reading `handin`: a correction merged with the student's other files. */
   readonly sources?: Sources;
   /** The student, or the members of a group. Empty if no platform identifies them. */

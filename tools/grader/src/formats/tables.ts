@@ -1,8 +1,8 @@
-import { PastLimit, readLimited } from '@lockstep/files';
+import { SizeLimitError, readLimited } from '@lockstep/files';
 import { decodeText, encodingNamed, UnreadableText } from '@lockstep/test-harness/decode';
 import { CsvError, parse, type Options } from 'csv-parse/sync';
 import { isDeepStrictEqual } from 'node:util';
-import { BadGrading } from './bad-grading.ts';
+import { GradingError } from './grading-error.ts';
 
 /** A row of a CSV file, keyed by header. */
 export type TableRow = Readonly<Record<string, string>>;
@@ -34,7 +34,7 @@ const TITLE_LINES = 12;
 
 /**
  * Reads a CSV file with commas, semicolons, tabs or bars, any line endings, and an optional title above the header.
- * Throws {@link BadGrading}.
+ * Throws {@link GradingError}.
  */
 export function readTable(
   file: string,
@@ -51,7 +51,7 @@ export function readTable(
   if (best.hasOpenQuote) {
     const before = best.records.at(-1)?.line ?? 0;
     const line = body.split('\n').findIndex((one, i) => i >= before && one.includes('"')) + 1;
-    throw new BadGrading(`${file}, line ${line}, opens a quote that isn't closed. Close it, or remove it.`);
+    throw new GradingError(`${file}, line ${line}, opens a quote that isn't closed. Close it, or remove it.`);
   }
   const [first = NO_RECORD, ...below] = best.records.slice(best.header);
   const titles = first.cells;
@@ -76,17 +76,19 @@ export function readTable(
 /** Refuses a line whose cells would end up under the wrong titles. */
 function refuseMisfit(where: string, cells: readonly string[], titles: readonly string[]): void {
   if (titles.length > 1 && SEPARATORS.some((mark) => isSeparatedBy(mark, cells, titles.length)))
-    throw new BadGrading(`${where}, has another separator than the header. Use the same one on every line.`);
+    throw new GradingError(
+      `${where}, has another separator than the header. Use the same one on every line.`,
+    );
   const beyond = cells.slice(titles.length).find((cell) => cell !== '');
   if (beyond !== undefined) {
-    throw new BadGrading(
+    throw new GradingError(
       `${where}, has more cells than the header (${JSON.stringify(beyond.slice(0, 60))}). ` +
         'Check for a missing line break, or for missing quotes around a cell that contains the separator.',
     );
   }
   if (titles.length === 1) return;
   if (isDeepStrictEqual(cells.toSorted(), titles.toSorted()))
-    throw new BadGrading(`${where}, repeats the header in another order. Give all lines the same columns.`);
+    throw new GradingError(`${where}, repeats the header in another order. Give all lines the same columns.`);
 }
 
 /** True if a line has too few or too many cells, but another mark in it would give one for each column. */
@@ -205,7 +207,7 @@ export function plainKey(key: string): string {
     .replace(/^([^,]+), *([^,]+)$/, '$2 $1');
 }
 
-/** Reads YAML or JSON, which allow only Unicode. Throws {@link BadGrading}. */
+/** Reads YAML or JSON, which allow only Unicode. Throws {@link GradingError}. */
 export function readText(file: string): string {
   return decoded(file);
 }
@@ -227,11 +229,11 @@ const SPREADSHEET = [
 function decoded(file: string, encoding?: string, setting?: string): string {
   const bytes = readBytes(file);
   if (SPREADSHEET.some((start) => start.every((byte, i) => bytes[i] === byte)))
-    throw new BadGrading(
+    throw new GradingError(
       `${file} looks like a spreadsheet, not a text file. Open it and save it as "CSV UTF-8".`,
     );
   if (encoding !== undefined && encodingNamed(encoding) === undefined)
-    throw new BadGrading(
+    throw new GradingError(
       `There is no encoding ${encoding}. Use a name such as windows-1252, gbk or shift_jis.`,
     );
   try {
@@ -240,7 +242,7 @@ function decoded(file: string, encoding?: string, setting?: string): string {
   } catch (error) {
     if (!(error instanceof UnreadableText)) throw error;
     const message = error.describe(file, setting);
-    throw new BadGrading(
+    throw new GradingError(
       setting === 'encoding:'
         ? `${message} A spreadsheet calls the format "CSV UTF-8". The setting belongs in grading.yaml.`
         : message,
@@ -251,14 +253,14 @@ function decoded(file: string, encoding?: string, setting?: string): string {
 /** The largest of these files is Gradescope's metadata, which has the output of every attempt. */
 export const TEACHERS_FILE_LIMIT = { mib: 256, of: 'a list or settings' } as const;
 
-/** Reads one of the teacher's files. Throws {@link BadGrading}. */
+/** Reads one of the teacher's files. Throws {@link GradingError}. */
 export function readBytes(file: string): Buffer {
   try {
     return readLimited(file, TEACHERS_FILE_LIMIT);
   } catch (error) {
-    if (error instanceof PastLimit) throw new BadGrading(error.message);
+    if (error instanceof SizeLimitError) throw new GradingError(error.message);
     const { code } = error as NodeJS.ErrnoException;
-    throw new BadGrading(
+    throw new GradingError(
       code === 'ENOENT' ? `There is no file ${file}.` : `${file} cannot be read: ${code ?? ''}.`,
     );
   }

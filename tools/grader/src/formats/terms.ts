@@ -76,7 +76,7 @@ type ByTest = Readonly<Record<string, Value>>;
 type Fields = Readonly<Record<string, Value | ByTest | undefined>>;
 
 /** Terms, or some of them, and any other fields to compare. */
-export interface Compared {
+export interface ComparableTerms {
   readonly catalogue?: Catalogue | undefined;
   readonly [field: string]: Fields[string] | Catalogue;
 }
@@ -91,12 +91,12 @@ export interface TermsDifference {
 }
 
 /** Compares two sets of terms in every field that both of them record. */
-export function compareTerms(before: Compared, after: Compared): TermsDifference[] {
+export function compareTerms(before: ComparableTerms, after: ComparableTerms): TermsDifference[] {
   return compareFields(fieldsOf(before), fieldsOf(after));
 }
 
 /** What a catalogue does to an assignment shows in its `points`, so its version stands for it, under that setting. */
-function fieldsOf(terms: Compared): Fields {
+function fieldsOf(terms: ComparableTerms): Fields {
   const { catalogue: own, release: _, ...fields } = terms;
   return { testsFrom: own?.version, ...(fields as Fields) };
 }

@@ -2,7 +2,7 @@ import type { Engine } from '@lockstep/runs';
 import type { LabInfo, PartInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import type { Submission } from '../formats/submission.ts';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import type { Grading } from '../read/grading.ts';
 import type { LabPlan } from '../settings/plan.ts';
 import { gradeClass } from './grade-class.ts';
@@ -23,7 +23,7 @@ export interface FailedTest {
 
 /**
  * Finds the run behind a failure that has no file, as with a secret seed on GitHub Actions. It changes nothing in the
- * folder. Throws {@link BadGrading}.
+ * folder. Throws {@link GradingError}.
  */
 export async function findFailingRun(
   engine: Engine,
@@ -43,12 +43,12 @@ export async function findFailingRun(
     { jobs: 1, select: (everybody) => regrade.select(everybody), kept: regrade.kept, buildWorked },
   );
   const again = results.submissions.find((row) => row.name === name)?.labs[0];
-  if (again?.reason !== undefined) throw new BadGrading(again.reason);
+  if (again?.reason !== undefined) throw new GradingError(again.reason);
   if (again?.hash !== lab.hash)
-    throw new BadGrading(`The code of ${name} isn't the code that was graded. Name the graded submission.`);
+    throw new GradingError(`The code of ${name} isn't the code that was graded. Name the graded submission.`);
   const failure = failures.get(again?.tests[0]?.failure?.artefact ?? '');
   if (failure === undefined)
-    throw new BadGrading(`No run of ${test} fails in this version of Lockstep. Grade the class again.`);
+    throw new GradingError(`No run of ${test} fails in this version of Lockstep. Grade the class again.`);
   return failure;
 }
 

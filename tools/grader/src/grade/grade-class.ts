@@ -1,10 +1,10 @@
-import { byName, ReferenceShelf, type Engine } from '@lockstep/runs';
+import { byName, ReferenceCache, type Engine } from '@lockstep/runs';
 import PQueue from 'p-queue';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { classEditions } from '../run/class-edition.ts';
 import { describeGrading } from '../score/describe-grading.ts';
-import { type Graded, TIMES_VERSION } from '../formats/results.ts';
+import { type GradedClass, TIMES_VERSION } from '../formats/results.ts';
 import type { SubmissionResult, Times } from '../formats/results.ts';
 import { checkLists, refuseUnknownStudents } from '../settle/check-lists.ts';
 import { matchClass, type Identity, type MatchedClass } from '../reconcile/match.ts';
@@ -18,7 +18,7 @@ import { ClassSettler } from '../settle/settle-class.ts';
 
 /**
  * Grades a class. A submission can never make this function throw. After an internal error, its grade is
- * held. Throws `BadGrading` before anything runs if a list names an unknown student.
+ * held. Throws `GradingError` before anything runs if a list names an unknown student.
  */
 export async function gradeClass(
   engine: Engine,
@@ -26,9 +26,9 @@ export async function gradeClass(
   submissions: readonly Submission[],
   grading: Grading,
   options: GradeOptions,
-): Promise<Graded> {
+): Promise<GradedClass> {
   const started = new Date();
-  const references = new ReferenceShelf(engine, allLabs);
+  const references = new ReferenceCache(engine, allLabs);
   const seedCheck =
     options.buildWorked && new SeedCheck(engine, references, options.buildWorked, options.signal);
   const everybody = matchClass(submissions, grading.roster);

@@ -5,19 +5,19 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { Submission } from '../formats/submission.ts';
 import type { GradeOptions, GradeProgress } from '../score/grade-options.ts';
 import type { Grading } from '../read/grading.ts';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import { describeGrading } from '../score/describe-grading.ts';
 import { lastDueMs, uploadsIn, withUploads, type Upload } from '../publish/export/graded-uploads.ts';
 import { gradeClass } from './grade-class.ts';
 import { lockFolder, type FolderLock } from '../publish/folder/folder-lock.ts';
-import { closeResults } from '../publish/folder/private-folder.ts';
+import { makeResultsPrivate } from '../publish/folder/private-folder.ts';
 import { hasWork, isSameRow, lostRows, mergeRows } from '../formats/merge-rows.ts';
 import { checkHiddenTests } from '../run/hidden-tests.ts';
 import { withSpareCores } from '../run/spare-cores.ts';
 import type { ResultsFolder } from '../publish/folder/results-folder.ts';
 import { comparePoints } from '../publish/report/compare.ts';
 import { isClass, Regrade } from './regrade.ts';
-import type { Graded, Results, SubmissionResult } from '../formats/results.ts';
+import type { GradedClass, Results, SubmissionResult } from '../formats/results.ts';
 import type { ClassCode } from '../similarity/compare-class.ts';
 import { ownCode, readWithJavaScript } from '../similarity/own-code.ts';
 import type { Baseline, Similarity } from '../similarity/similarity.ts';
@@ -70,7 +70,7 @@ export interface FolderGrade {
 
 /**
  * Grades submissions and updates the class's results in the folder. Rows of other students stay unchanged. Waits
- * while another grading uses the folder. Throws `BadGrading` before anything runs.
+ * while another grading uses the folder. Throws `GradingError` before anything runs.
  */
 export async function gradeIntoFolder(
   engine: Engine,
@@ -83,7 +83,7 @@ export async function gradeIntoFolder(
   refuseTooMany(submissions.length, grading);
   const lock = await lockFolder(folder.path, options);
   try {
-    closeResults(folder.path);
+    makeResultsPrivate(folder.path);
     folder.refresh();
     if (lock !== undefined) {
       undoUnfinishedReplacements(folder.replacements);
@@ -250,14 +250,14 @@ async function compare(code: ClassCode): Promise<{ results: Results; similarity:
  * The maximum number of test results in `results.json`. Each takes about 700 bytes, and Node limits strings to 512
  * MiB.
  */
-export const MOST_ROWS = 750_000;
+export const MAX_TEST_RESULTS = 750_000;
 
 /** Refuses a class whose results would be too large, so that the teacher finds out before a night of grading. */
 function refuseTooMany(submissions: number, { plans }: Grading): void {
   const tests = plans.reduce((sum, { lab }) => sum + testsOf(lab).length, 0);
-  if (submissions * tests <= MOST_ROWS) return;
+  if (submissions * tests <= MAX_TEST_RESULTS) return;
   const how = plans.length > 1 ? 'one lab at a time (--lab)' : 'the class in parts';
-  throw new BadGrading(
+  throw new GradingError(
     `The results of ${submissions} submissions with ${tests} tests each are too large for one file: ` +
       `grade ${how}, each into its own folder (--out).`,
   );
@@ -309,7 +309,10 @@ class SoFar {
 }
 
 /** Cuts internal errors to their first line, and returns the stack traces separately. */
-function withoutStacks(graded: Graded): { readonly graded: Graded; readonly faults: readonly string[] } {
+function withoutStacks(graded: GradedClass): {
+  readonly graded: GradedClass;
+  readonly faults: readonly string[];
+} {
   const all = graded.results.submissions.map(withoutStack);
   const submissions = all.map(({ result }) => result);
   return {

@@ -1,5 +1,5 @@
 import { otherLanguage, secretCheck, testsOf, type Credit } from '@lockstep/runs';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import { ANY_EDITION } from '../run/class-edition.ts';
 import type { LabInfo, Limits } from '@lockstep/test-harness/runner';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import type { ResultsHeader } from '../formats/merge-rows.ts';
 import type { Results } from '../formats/results.ts';
 import type { Grading } from '../read/grading.ts';
 import { hardestFirst, namesSeeds } from '../settings/hardest-first.ts';
-import { asNamed } from '../read/lists/overrides.ts';
+import { normalizeOverrideNames } from '../read/lists/overrides.ts';
 import { patternsOf } from '../formats/patterns.ts';
 import { overrideTargets, planAssignment, planLab, type LabPlan } from '../settings/plan.ts';
 import { atSetting } from '../settings/places.ts';
@@ -66,7 +66,7 @@ const DEFAULT_SECONDS = 3600;
 
 type Late = NonNullable<GradingConfig['late']>;
 
-/** Reads the files that a configuration names and plans each lab. Throws `BadGrading`. */
+/** Reads the files that a configuration names and plans each lab. Throws `GradingError`. */
 export async function makeGrading(input: GradingInput): Promise<Grading> {
   const { labs, read, seeds, suites = {}, env = {}, withSuites } = input;
   const { config, folder, locate, assignment } = read;
@@ -130,7 +130,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
         : []),
     ],
     doubts: [...doubts, ...doubtsOnPlans(plans, roster, read)],
-    overrides: asNamed(overrides, roster, overrideTargets(plans)),
+    overrides: normalizeOverrideNames(overrides, roster, overrideTargets(plans)),
     accept,
     leavers,
     commit: commitRuleOf(config, labs),
@@ -242,6 +242,6 @@ function limitsOf(limits: GradingConfig['limits'] = {}, credit: Credit): Partial
 async function readEdition(given: string): Promise<string> {
   const name = given === ANY_EDITION ? given : (await otherLanguage()).yearNamed(given);
   if (name === undefined)
-    throw new BadGrading(`goEdition: Lockstep doesn't know the year ${given}. docs/go.md lists the years.`);
+    throw new GradingError(`goEdition: Lockstep doesn't know the year ${given}. docs/go.md lists the years.`);
   return name;
 }

@@ -1,5 +1,5 @@
-import { jobBase, ReferenceShelf, sum, testsOf, type Engine } from '@lockstep/runs';
-import type { AskedRun, LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
+import { jobBase, ReferenceCache, sum, testsOf, type Engine } from '@lockstep/runs';
+import type { RequestedRun, LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Submission } from '../formats/submission.ts';
 import type { GradeOptions, GradeProgress } from '../score/grade-options.ts';
 import type { Grading } from '../read/grading.ts';
@@ -12,7 +12,7 @@ import type { ResultsFolder } from '../publish/folder/results-folder.ts';
 import type { SubmissionResult } from '../formats/results.ts';
 import { withStoredRuns } from '../run/stored/stored-runs.ts';
 import { UNMEASURED } from '../run/stored/without-runs.ts';
-import { allowanceOf } from '../run/allowance.ts';
+import { cpuBudgetOf } from '../run/cpu-budget.ts';
 
 /** The outcome of a dry run. */
 export interface Preview {
@@ -40,7 +40,7 @@ const TIMED = 6;
 const TIMED_OF_SEARCH = 32;
 
 /**
- * Previews a grading without running any submission or writing any file. Throws `BadGrading` in the same cases as a
+ * Previews a grading without running any submission or writing any file. Throws `GradingError` in the same cases as a
  * real grading.
  */
 export async function previewClass(
@@ -96,7 +96,7 @@ async function estimate(
   const notes: string[] = [];
   for (const plan of grading.plans) {
     const { lab } = plan;
-    const timeOf = async (id: string, timed: readonly AskedRun[]): Promise<number> => {
+    const timeOf = async (id: string, timed: readonly RequestedRun[]): Promise<number> => {
       const runs = asked.get(id) ?? 0;
       if (runs === 0) return 0;
       const ms = await timeOfRun(engine, labs, lab, timed);
@@ -108,7 +108,7 @@ async function estimate(
     const eachMs = sum(
       testsOf(lab).map(({ id }) => plan.seedsOf(id) * (id === searchOf(lab.id) ? searchMs : testMs)),
     );
-    if (eachMs > allowanceOf(plan, grading))
+    if (eachMs > cpuBudgetOf(plan, grading))
       notes.push(
         `A correct ${lab.id} needs about ${Math.ceil(eachMs / 1000)} s, more than "seconds" under "limits" allows.`,
       );
@@ -139,7 +139,7 @@ function passed(test: string, seed: string, info: TestInfo | undefined): Row {
 }
 
 /** Picks a sample of the lab's own tests. */
-function timedTests(labs: readonly LabInfo[], lab: LabInfo): AskedRun[] {
+function timedTests(labs: readonly LabInfo[], lab: LabInfo): RequestedRun[] {
   const known = new Set(testsOf(labs.find(({ id }) => id === lab.id) ?? lab).map(({ id }) => id));
   const tests = testsOf(lab).filter(({ id }) => known.has(id));
   const step = Math.max(1, Math.ceil(tests.length / TIMED));
@@ -147,7 +147,7 @@ function timedTests(labs: readonly LabInfo[], lab: LabInfo): AskedRun[] {
 }
 
 /** Picks a sample of the runs that a search would make. */
-function timedSearch({ searched = [] }: LabInfo): AskedRun[] {
+function timedSearch({ searched = [] }: LabInfo): RequestedRun[] {
   return Array.from({ length: TIMED_OF_SEARCH }, (_, i) =>
     searched.map(({ id }) => ({ test: id, seed: String(i) })),
   ).flat();
@@ -158,9 +158,9 @@ async function timeOfRun(
   engine: Engine,
   labs: readonly LabInfo[],
   lab: LabInfo,
-  runs: readonly AskedRun[],
+  runs: readonly RequestedRun[],
 ): Promise<number> {
-  const references = new ReferenceShelf(engine, labs);
+  const references = new ReferenceCache(engine, labs);
   if (runs.length === 0 || (await references.bundleIfThere(lab.id)) === undefined) return 0;
   const loaded = await references.load(labs.find(({ id }) => id === lab.id) ?? lab);
   const { rows } = await engine.runJob({ ...jobBase(loaded), runs }, () => undefined, {});

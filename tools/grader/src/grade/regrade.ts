@@ -2,9 +2,9 @@ import type { Engine } from '@lockstep/runs';
 import { relative } from 'node:path';
 import { matchClass, type MatchedClass } from '../reconcile/match.ts';
 import { placeOf, Replacements } from '../read/download/replacements.ts';
-import { meantBy, selectStudents } from '../reconcile/select-students.ts';
+import { selectSubmissions, selectStudents } from '../reconcile/select-students.ts';
 import type { Submission } from '../formats/submission.ts';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import type { Grading } from '../read/grading.ts';
 import { isSearch } from '../settings/search-plan.ts';
 import { describeGrading } from '../score/describe-grading.ts';
@@ -50,7 +50,7 @@ export class Regrade {
   readonly #hasOtherSecret: boolean;
 
   /**
-   * @throws {@link BadGrading} if single students are regraded with settings that differ from the class's,
+   * @throws {@link GradingError} if single students are regraded with settings that differ from the class's,
    *   or if an override would change its meaning.
    */
   constructor(
@@ -68,7 +68,7 @@ export class Regrade {
     const { plans, roster } = grading;
     const rows = folder.results?.submissions ?? [];
     this.#replacements = new Replacements(folder.replacements, plans);
-    const meant = meantBy(found, students, roster, rows);
+    const meant = selectSubmissions(found, students, roster, rows);
     const areFew = found.length === 1 || found.length * 2 < rows.length;
     this.#isOfFew = meant !== found || (areFew && areNamedAlone(found));
     const shared = rows.filter((row) => found.some((one) => isOfRow(row, one)));
@@ -87,7 +87,7 @@ export class Regrade {
     const where = relative(process.cwd(), path) || '.';
     const areStudents = this.#students !== undefined;
     if (areStudents && isUnreadable)
-      throw new BadGrading(
+      throw new GradingError(
         `The results in ${where} cannot be read, so single students cannot be updated. Grade the whole class again.`,
       );
     if (results === undefined || !(areStudents || (isClass(results) && areNamedAlone(this.#found))))
@@ -95,12 +95,12 @@ export class Regrade {
     const difference = differenceOf(results, this.#header);
     if (difference === undefined && !this.#hasOtherSecret) return results.submissions;
     if (difference === undefined && (this.#isOfFew || areStudents))
-      throw new BadGrading(
+      throw new GradingError(
         `The results in ${where} were graded with another course secret, so the seeds would differ from those ` +
           "of the other students. Use the class's secret, grade the whole class again, or name another --out.",
       );
     if (!areStudents) return [];
-    throw new BadGrading(
+    throw new GradingError(
       `The results in ${where} ${difference}, so single students cannot be updated. Use the same settings, ` +
         'grade the whole class again, or name another --out.',
     );
@@ -156,7 +156,7 @@ export class Regrade {
     for (const { name, identity } of chosen.absent) {
       const row = graded.find((one) => isSameRow(one, { name, students: [...identity.students] }));
       if (row !== undefined)
-        throw new BadGrading(
+        throw new GradingError(
           `There is no submission for ${name} here, so the existing result stays. Name the file or folder to ` +
             'grade, or grade the whole class again.',
         );
@@ -273,7 +273,7 @@ interface Replacing {
  *
  * @param students the students that the teacher named.
  */
-export function gradedAgain(
+export function resultsToUpdate(
   { results }: ResultsFolder,
   submissions: readonly Submission[],
   students: readonly string[] | undefined,
@@ -284,7 +284,7 @@ export function gradedAgain(
 }
 
 /** Returns the folder's results if they belong to a class that includes any of these submissions. */
-export function classBefore(
+export function previousClassResults(
   { results }: ResultsFolder,
   submissions: readonly Submission[],
 ): Results | undefined {

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { digest } from '../formats/digest.ts';
 import { readLines } from '../run/stored/lines.ts';
-import { storedRunSchema, type Runs, type StoredRun } from '../run/stored/shelf.ts';
+import { storedRunSchema, type Runs, type StoredRun } from '../run/stored/run-cache.ts';
 import { FROZEN_VERSIONS, frozenRunKeys } from './frozen-list.ts';
 
 /** A failure is repeated, so its verdict needn't be in today's format. */

@@ -47,7 +47,7 @@ export function readExportNames(names: readonly string[]): ReadonlyMap<string, E
   );
 }
 
-/** Rewrites the time in a file name, which can't contain colons, so that `parseMoment` can read it. */
+/** Rewrites the time in a file name, which can't contain colons, so that `parseDateTime` can read it. */
 function timeOf(attempt: string): string {
   return attempt
     .replace(/^(\d{4}-\d\d-\d\d)-(\d\d)-(\d\d)-(\d\d)$/, '$1 $2:$3:$4')

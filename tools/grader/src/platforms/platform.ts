@@ -121,7 +121,7 @@ export interface PlatformList {
 /** Reads a list that isn't a table. */
 export interface ListReader {
   readonly accepts: (file: string) => boolean;
-  /** Throws `BadGrading`. */
+  /** Throws `GradingError`. */
   readonly read: (file: string) => RosterEntry[];
 }
 

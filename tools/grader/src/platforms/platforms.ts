@@ -56,7 +56,7 @@ const METADATA = PLATFORMS.flatMap(({ download }) => download?.metadata ?? []);
 /** The names of all platforms' files of metadata. */
 export const METADATA_FILES: readonly string[] = METADATA.map(({ file }) => file);
 
-/** Reads the metadata in a class's folder, keyed by the submissions' folders. Throws `BadGrading`. */
+/** Reads the metadata in a class's folder, keyed by the submissions' folders. Throws `GradingError`. */
 export function readMetadata(folder: string): ReadonlyMap<string, MetadataEntry> {
   return new Map(METADATA.flatMap(({ read }) => [...read(folder)]));
 }

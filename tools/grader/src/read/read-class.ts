@@ -12,7 +12,7 @@ import { findInRoster, type Roster } from './lists/roster.ts';
 
 type Lists = Pick<Grading, 'roster' | 'overrides' | 'notes' | 'doubts'>;
 
-/** Reads the class, without the students who have left and have no submission. Throws `BadGrading`. */
+/** Reads the class, without the students who have left and have no submission. Throws `GradingError`. */
 export function readClass(
   input: LeaversInput & { readonly labs: readonly LabInfo[] },
 ): Lists & Required<Pick<Grading, 'accept' | 'leavers'>> {

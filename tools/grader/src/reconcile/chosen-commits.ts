@@ -15,7 +15,7 @@ import { deadlineOf } from '../time/late.ts';
 import { matchClass, type Identity } from './match.ts';
 
 /** A class at its commits. */
-export interface AtCommits {
+export interface ClassAtCommits {
   readonly submissions: Submission[];
   /** For the teacher. */
   readonly notes: string[];
@@ -39,7 +39,7 @@ export function withChosenCommits(
   submissions: readonly Submission[],
   grading: Grading,
   earlier: Results | undefined,
-): AtCommits {
+): ClassAtCommits {
   const rule = grading.commit;
   if (rule === undefined) return { submissions: [...submissions], notes: [] };
   const { identities } = matchClass(submissions, grading.roster);

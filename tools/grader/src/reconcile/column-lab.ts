@@ -1,5 +1,5 @@
-import { squeeze, sum, tokensOf } from '@lockstep/runs';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { compactName, sum, tokensOf } from '@lockstep/runs';
+import { GradingError } from '../formats/grading-error.ts';
 import type { Results } from '../formats/results.ts';
 
 type Lab = Results['labs'][number];
@@ -18,7 +18,7 @@ export interface Column {
 export function namesLab(column: string, { id, title }: Pick<Lab, 'id' | 'title'>): boolean {
   const words = tokensOf(column);
   const phrases = words.flatMap((_, from) => words.map((__, to) => words.slice(from, to + 1).join('')));
-  return [id, title].some((name) => phrases.includes(squeeze(name)));
+  return [id, title].some((name) => phrases.includes(compactName(name)));
 }
 
 /**
@@ -41,11 +41,11 @@ export function hasOnlyNames(
   title: string,
   { assignment, labs }: { readonly assignment?: string | undefined; readonly labs: readonly Lab[] },
 ): boolean {
-  const names = [assignment ?? '', ...labs.flatMap((lab) => [lab.id, lab.title])].map(squeeze);
+  const names = [assignment ?? '', ...labs.flatMap((lab) => [lab.id, lab.title])].map(compactName);
   const rest = names
     .filter((name) => name !== '')
     .sort((a, b) => b.length - a.length)
-    .reduce((text, name) => text.replace(name, ' '), squeeze(title));
+    .reduce((text, name) => text.replace(name, ' '), compactName(title));
   return (assignment === undefined ? rest.replace(NUMBERING, '') : rest).trim() === '';
 }
 
@@ -53,7 +53,7 @@ export function hasOnlyNames(
  * Decides whether a column is for a single lab or for the total. Returns a lab if the column matches it in both title
  * and points. Returns `undefined` if the column seems to be for the total.
  *
- * @throws {@link BadGrading} if the column could be for either.
+ * @throws {@link GradingError} if the column could be for either.
  */
 export function labOfColumn({ labs }: Results, { title, possible, others }: Column): Lab | undefined {
   const named = labs.filter((lab) => namesLab(title, lab));
@@ -66,7 +66,7 @@ export function labOfColumn({ labs }: Results, { title, possible, others }: Colu
     others.some((one) => isSibling(one, title) || labs.some((lab) => namesLab(one, lab)));
   if (only === undefined && (isTotal || !isLikeOneLab)) return undefined;
   const choices = (only === undefined ? labs : named).map(({ id }) => `--lab ${id}`).join(' or ');
-  throw new BadGrading(
+  throw new GradingError(
     `The results cover several labs, and the column "${title}" may be for just one. Export one lab's points with ` +
       `${choices}, or the total with --lab all.`,
   );

@@ -4,7 +4,7 @@ import { hold, type Hold } from '../formats/holds.ts';
 import { withoutSeconds } from '../platforms/lateness.ts';
 import { downloadOf } from '../platforms/platforms.ts';
 import { costAt } from '../time/late.ts';
-import { formatTime, parseExtension } from '../time/moments.ts';
+import { formatTime, parseExtension } from '../time/date-times.ts';
 import type { Timing } from '../time/timing.ts';
 
 const KEEP_ONE =

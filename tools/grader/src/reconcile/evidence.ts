@@ -1,11 +1,11 @@
-import { squeeze, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';
+import { compactName, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import { claim, type Presence } from '../formats/claims.ts';
 import type { Submission } from '../formats/submission.ts';
 import { deadlineOf, type LatePolicy } from '../time/late.ts';
-import { formatTime } from '../time/moments.ts';
+import { formatTime } from '../time/date-times.ts';
 import { downloadOf } from '../platforms/platforms.ts';
 
 /* Compares the lists' claims about whether a student has handed in with what the class's folder has. */
@@ -65,9 +65,9 @@ export function evidenceInGradebook(
   const starts =
     named?.exportName === undefined
       ? undefined
-      : downloadOf(named.platform).titlesIn?.(named.exportName).map(squeeze);
+      : downloadOf(named.platform).titlesIn?.(named.exportName).map(compactName);
   const column = columns.find(
-    ({ state, title }) => state === 'submitted' && (starts?.includes(squeeze(title)) ?? true),
+    ({ state, title }) => state === 'submitted' && (starts?.includes(compactName(title)) ?? true),
   );
   if (column === undefined) return undefined;
   const text = `The class list says that work for ${show(column.title)} needs grading, but it isn't here. Download it.`;
@@ -143,7 +143,7 @@ export function mentions(
   };
   const logins = [...keys].map((key) => key.replace(/@.*/, ''));
   if ([...logins, ...group.split(/[,;]/)].some(contains)) return true;
-  const squeezed = squeeze(text);
+  const squeezed = compactName(text);
   // Müller is often typed as Mueller.
   return [name, name.normalize('NFD').replaceAll('\u0308', 'e')].map(wordsOf).some((own) => {
     const isSpelledOut = own.every((word) => words.includes(word));

@@ -1,4 +1,4 @@
-import { squeeze, withoutZeros, wordsOf } from '@lockstep/runs';
+import { compactName, withoutZeros, wordsOf } from '@lockstep/runs';
 import { findInRoster, type Roster } from '../read/lists/roster.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import type { Submission } from '../formats/submission.ts';
@@ -14,7 +14,7 @@ export class Groups {
     this.#roster = roster;
     this.#titles = new Set(submissions.map(titleOf));
     for (const entry of roster) {
-      const title = squeeze(entry.group ?? '');
+      const title = compactName(entry.group ?? '');
       if (title !== '') this.#members.getOrInsert(title, []).push(entry);
     }
   }
@@ -44,5 +44,5 @@ export class Groups {
 
 function titleOf({ name, platform, students: [person] }: Submission): string {
   const title = person?.name ?? name;
-  return squeeze(downloadOf(platform).groupIn?.(title) ?? title);
+  return compactName(downloadOf(platform).groupIn?.(title) ?? title);
 }

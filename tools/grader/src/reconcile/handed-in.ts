@@ -1,7 +1,7 @@
 import type { Grading } from '../read/grading.ts';
 import type { Submission } from '../formats/submission.ts';
 import type { LatePolicy } from '../time/late.ts';
-import { parseMoment } from '../time/moments.ts';
+import { parseDateTime } from '../time/date-times.ts';
 import type { Identity } from './match.ts';
 
 /** Returns the submission time, if known. The roster's comes before the export's, because teachers correct it there. */
@@ -11,10 +11,10 @@ export function handedInMs(
   grading: Grading,
 ): number | undefined {
   const { zone = 'Z', dueMs } = anyPolicy(grading) ?? {};
-  const times = entries.flatMap(({ handedIn = '' }) => parseMoment(handedIn, zone, dueMs) ?? []);
+  const times = entries.flatMap(({ handedIn = '' }) => parseDateTime(handedIn, zone, dueMs) ?? []);
   if (times.length > 0) return Math.max(...times);
   return handin.handedInAt === undefined
-    ? parseMoment(handin.handedIn ?? '', zone)
+    ? parseDateTime(handin.handedIn ?? '', zone)
     : Date.parse(handin.handedInAt);
 }
 

@@ -10,11 +10,11 @@ import type { Person } from '../formats/submission.ts';
 import { dueInText } from '../time/late.ts';
 import type { Results } from '../formats/results.ts';
 import { findAssignment, type Assignment } from '../settings/assignments.ts';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import type { Grading } from '../read/grading.ts';
 import { readGradingConfig, type ReadConfig } from '../settings/read-settings.ts';
 import { plainKey } from '../formats/tables.ts';
-import { isSamePerson, resultsIn, shown, studentsOf } from '../read/lists/term-days.ts';
+import { isSamePerson, resultsIn, displayPath, studentsOf } from '../read/lists/term-days.ts';
 import { filesIn } from '../settings/files-in.ts';
 
 /** Checks for results that matter to this grading, but are in a folder that no assignment has. */
@@ -46,9 +46,9 @@ export function doubtsOnLostResults(
     )
       continue;
     const doubt =
-      `${shown(path)} has the results of ${results.assignment}, but no assignment uses that folder. To keep its ` +
+      `${displayPath(path)} has the results of ${results.assignment}, but no assignment uses that folder. To keep its ` +
       `corrections and late work, add "results: ${relative(folder, path)}" to the assignment that it belongs to. ` +
-      `If it no longer counts, move it out of ${shown(dirname(path))}.`;
+      `If it no longer counts, move it out of ${displayPath(dirname(path))}.`;
     doubts.push(doubt);
   }
   return doubts;
@@ -68,7 +68,7 @@ function neighborsOf(ours: readonly Assignment[], folder: string): Assignment[] 
       const { assignments = [] } = readGradingConfig(join(folder, name));
       return assignments.some(isOurs) ? [] : assignments;
     } catch (error) {
-      if (error instanceof BadGrading) return [];
+      if (error instanceof GradingError) return [];
       throw error;
     }
   });
@@ -119,7 +119,7 @@ export function doubtsOnLostDays(
       const now = added.find((one) => areAlike(old, one));
       if (now === undefined) continue;
       const doubt =
-        `${labelOf(old)} used late days or hours in ${shown(resolve(out, earlier))}, but isn't in this class, and ` +
+        `${labelOf(old)} used late days or hours in ${displayPath(resolve(out, earlier))}, but isn't in this class, and ` +
         `${labelOf(now)} is new. If they are the same student, keep the earlier id and email in the roster, and ` +
         'put the new one into a column "login". Otherwise, list both students.';
       doubts.push(doubt);
@@ -159,7 +159,7 @@ export function doubtsOnLostCorrections(
     const now = find(true) ?? find(undefined);
     if (now === undefined) continue;
     const doubt =
-      `The correction in ${shown(join(folder.replacements, own))} is for the submission ${name}, which is gone, ` +
+      `The correction in ${displayPath(join(folder.replacements, own))} is for the submission ${name}, which is gone, ` +
       `and ${now} is new. Move that folder out of the results, and grade the class again. If the ` +
       'correction still counts, then grade the moved folder with --student.';
     doubts.push(doubt);

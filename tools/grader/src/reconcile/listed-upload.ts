@@ -10,7 +10,7 @@ import { contentsOf } from '../read/download/file-digests.ts';
 type ListedUpload = NonNullable<SubmissionResult['listedUpload']>;
 
 /** What today's lists say about an upload. */
-export type Listed = Pick<ListedUpload, 'at' | 'extendedTo'>;
+export type ListedUploadTimes = Pick<ListedUpload, 'at' | 'extendedTo'>;
 
 /**
  * Returns the record for an upload whose time is listed today.
@@ -18,7 +18,7 @@ export type Listed = Pick<ListedUpload, 'at' | 'extendedTo'>;
  * @param hasOtherCode true if the last grading built other code.
  */
 export function recordUpload(
-  listed: Listed,
+  listed: ListedUploadTimes,
   { upload }: Submission,
   earlier: SubmissionResult | undefined,
   hasOtherCode: boolean,
@@ -40,7 +40,10 @@ export function recordUpload(
 }
 
 /** A new time is for the newer files, if there were any. */
-function withoutTime({ at, files, download, newer }: ListedUpload, listed: Listed): Omit<ListedUpload, 'at'> {
+function withoutTime(
+  { at, files, download, newer }: ListedUpload,
+  listed: ListedUploadTimes,
+): Omit<ListedUpload, 'at'> {
   return { files, ...(download && { download }), ...(newer && at === listed.at && { newer }) };
 }
 
@@ -48,7 +51,7 @@ function withoutTime({ at, files, download, newer }: ListedUpload, listed: Liste
 export function listedBefore(
   { upload, handin, isNamedAlone }: Submission,
   { listedUpload: before }: SubmissionResult,
-): Listed | undefined {
+): ListedUploadTimes | undefined {
   if (before === undefined) return undefined;
   const isCorrection = upload === undefined && isNamedAlone === true;
   const files = upload?.files ?? contentsOf(handin);

@@ -1,4 +1,4 @@
-import { squeeze, UNREADABLE_WORK, wordsOf } from '@lockstep/runs';
+import { compactName, UNREADABLE_WORK, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import { findInRoster, withList, type Roster } from '../read/lists/roster.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
@@ -35,7 +35,7 @@ export interface Identity {
 }
 
 /** A student who has no submission that can be graded. */
-export interface Absent {
+export interface AbsentStudent {
   readonly name: string;
   readonly identity: Identity;
   /** Evidence that the student did hand something in. */
@@ -45,7 +45,7 @@ export interface Absent {
 /** All students of a class. */
 export interface MatchedClass {
   readonly identities: ReadonlyMap<Submission, Identity>;
-  readonly absent: readonly Absent[];
+  readonly absent: readonly AbsentStudent[];
   /** Evidence that applies to all absent students, and suggests that they may have handed something in. */
   readonly doubt?: string;
 }
@@ -113,7 +113,7 @@ function matchStudents(submissions: readonly Submission[], roster: Roster): Matc
   const taken = new Set(submissions.map(({ name }) => name));
   const clues = cluesIn(identities, roster);
   const named = new Set<string>();
-  const absent = missing.map((entry): Absent => {
+  const absent = missing.map((entry): AbsentStudent => {
     const isOwn = (file: string): boolean =>
       owners.get(file) === undefined
         ? !claimed.has(file) && mentions(stemOf(file), entry, UNREADABLE_WORK.test(file))
@@ -172,7 +172,7 @@ function unreadable(files: readonly string[]): Hold {
 }
 
 /** An unreadable file from an unknown student gets its own row, so the teacher sees it. */
-function rowsFor(files: readonly string[]): Absent[] {
+function rowsFor(files: readonly string[]): AbsentStudent[] {
   return [...new Set(files.map(stemOf))].map((name) => ({
     name,
     identity: { students: [], keys: new Set([plainKey(name)]), entries: [], notes: [] },
@@ -204,7 +204,7 @@ function cluesIn(identities: ReadonlyMap<Submission, Identity>, roster: Roster):
 }
 
 /** A hold names at most this many submissions that may be the student's. */
-const MOST_CLUES = 3;
+const MAX_CLUES = 3;
 
 function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster): Hold | undefined {
   const own = clues.filter(
@@ -214,7 +214,7 @@ function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster
       added.some((other) => mayBeSame(other, entry)),
   );
   // Namesakes are offered each other's work too, so that the teacher can tell them apart in one step.
-  const texts = own.slice(0, MOST_CLUES).map((clue) => adviceOn(clue, entry));
+  const texts = own.slice(0, MAX_CLUES).map((clue) => adviceOn(clue, entry));
   if (texts.length > 0)
     return aboutUploads(
       hold('unclear-owner', texts.join(' ')),
@@ -289,7 +289,10 @@ function withoutOwner(identities: ReadonlyMap<Submission, Identity>, missing: Ro
  * Holds back the students who may own these submissions. If enough students have no GitHub account in a list that has
  * accounts, the submissions are taken to be theirs.
  */
-function withOwnerless(absent: readonly Absent[], all: readonly Ownerless[]): readonly Absent[] {
+function withOwnerless(
+  absent: readonly AbsentStudent[],
+  all: readonly Ownerless[],
+): readonly AbsentStudent[] {
   const [first] = all;
   if (first === undefined) return absent;
   const names = all.map(({ name }) => name);
@@ -368,7 +371,7 @@ function isOfUnknownGroup(
   const [only, ...others] = entries;
   if (!downloadOf(platform).namesUploader || only?.name === undefined || others.length > 0) return false;
   if (person?.name === undefined) return false;
-  const title = squeeze(person.name);
+  const title = compactName(person.name);
   return !wordsOf(only.name).some((word) => title.includes(word));
 }
 
@@ -471,7 +474,7 @@ function isContradicted({ platform }: Submission, person: Person, entry: RosterE
 }
 
 /** Suggests students whose name or id shares a word with an unknown name. */
-export function meantPerhaps(typed: string, identities: Iterable<Pick<Identity, 'students'>>): string {
+export function suggestStudents(typed: string, identities: Iterable<Pick<Identity, 'students'>>): string {
   const words = new Set(wordsOf(typed).filter((word) => word.length > 1));
   const people = [...identities].flatMap(({ students }) => students);
   const alike = people

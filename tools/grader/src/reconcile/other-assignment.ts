@@ -1,5 +1,5 @@
 /* Until the other assignment is graded, only the names and times of a download show that it belongs there. */
-import { squeeze } from '@lockstep/runs';
+import { compactName } from '@lockstep/runs';
 import type { Assignment } from '../settings/assignments.ts';
 import type { Grading } from '../read/grading.ts';
 import { handedInMs } from './handed-in.ts';
@@ -7,7 +7,7 @@ import type { MatchedClass } from './match.ts';
 import { downloadOf } from '../platforms/platforms.ts';
 
 /** One or two students may well be a week early or late. */
-const LEAST_UPLOADS = 3;
+const MIN_UPLOADS = 3;
 
 /** Checks for a download whose title or times fit another assignment of the term. */
 export function doubtOnOtherAssignment(
@@ -19,14 +19,14 @@ export function doubtOnOtherAssignment(
   const uploads = [...matched.identities];
   const titles = uploads.flatMap(
     ([{ platform, exportName = '' }]) =>
-      downloadOf(platform).titlesIn?.(exportName).slice(0, 1).map(squeeze) ?? [],
+      downloadOf(platform).titlesIn?.(exportName).slice(0, 1).map(compactName) ?? [],
   );
   const times = uploads.flatMap(([one, identity]) => handedInMs(identity, one, grading) ?? []);
   const fits = (other: Assignment): boolean => {
-    if (titles.includes(squeeze(assignment.name))) return false;
-    if (titles.includes(squeeze(other.name))) return true;
+    if (titles.includes(compactName(assignment.name))) return false;
+    if (titles.includes(compactName(other.name))) return true;
     const nearer = times.filter((timeMs) => isTimeOf(other, assignment, timeMs, grading.nowMs));
-    return nearer.length >= LEAST_UPLOADS && nearer.length * 2 > uploads.length;
+    return nearer.length >= MIN_UPLOADS && nearer.length * 2 > uploads.length;
   };
   const other = assignments.find(fits);
   if (other === undefined) return [];

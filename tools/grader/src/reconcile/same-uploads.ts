@@ -19,7 +19,7 @@ interface Stored {
 }
 
 /** A class that is about to be graded. */
-export interface Incoming {
+export interface IncomingClass {
   readonly read: ReadConfig;
   readonly grading: Grading;
   readonly matched: MatchedClass;
@@ -36,7 +36,7 @@ interface Upload {
 }
 
 /** In a tiny class, most students may well hand in unchanged code for the next part. */
-const LEAST_UNCHANGED = 3;
+const MIN_UNCHANGED = 3;
 
 /**
  * Checks for a class whose uploads or worksheet were graded for another assignment of the term, or fit it better.
@@ -45,7 +45,7 @@ const LEAST_UNCHANGED = 3;
  */
 export async function doubtOnSameUploads(
   engine: Pick<Engine, 'readSubmission'>,
-  { read: { assignment, assignments = [] }, grading, matched, out }: Incoming,
+  { read: { assignment, assignments = [] }, grading, matched, out }: IncomingClass,
   open: (folder: string) => Stored,
 ): Promise<string[]> {
   const isAccepted = grading.accept?.some(({ reason }) => reason === 'same-uploads') === true;
@@ -120,7 +120,7 @@ function isMostlyIn(stored: Stored, uploads: readonly Upload[]): boolean {
   const same = uploads.filter((upload) => isIn(stored, upload));
   // Students who have the same code, such as the starter, are a single piece of evidence.
   const codes = new Set(same.map(({ code }) => [...code.values()].join()));
-  const isClear = same.some((upload) => upload.hasUniqueName) || codes.size >= LEAST_UNCHANGED;
+  const isClear = same.some((upload) => upload.hasUniqueName) || codes.size >= MIN_UNCHANGED;
   return same.length * 2 > uploads.length && isClear;
 }
 

@@ -1,14 +1,14 @@
 import { basename } from 'node:path';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import { plainKey } from '../formats/tables.ts';
 import { findInRoster, type Roster } from '../read/lists/roster.ts';
 import type { RowKey } from '../formats/merge-rows.ts';
 import type { SubmissionResult } from '../formats/results.ts';
-import { matchClass, meantPerhaps, personOf, type Identity, type MatchedClass } from './match.ts';
+import { matchClass, suggestStudents, personOf, type Identity, type MatchedClass } from './match.ts';
 import type { Submission } from '../formats/submission.ts';
 
 /**
- * Narrows a class to the students with these names, ids or emails. Throws {@link BadGrading} for an unknown student.
+ * Narrows a class to the students with these names, ids or emails. Throws {@link GradingError} for an unknown student.
  */
 export function selectStudents(
   { identities, absent, ...rest }: MatchedClass,
@@ -24,9 +24,9 @@ export function selectStudents(
       ({ keys, entries }) => keys.has(key) || (entry !== undefined && entries.includes(entry)),
     );
     if (own.length === 0)
-      throw new BadGrading(
+      throw new GradingError(
         `There is no student "${student}" on the roster or among the submissions.` +
-          meantPerhaps(student, everybody),
+          suggestStudents(student, everybody),
       );
     for (const identity of own) chosen.add(identity);
   }
@@ -45,7 +45,7 @@ type MeantRow = RowKey & Pick<SubmissionResult, 'exportName' | 'handedInAt'>;
  *
  * @param rows the rows of an earlier grading.
  */
-export function meantBy(
+export function selectSubmissions(
   submissions: readonly Submission[],
   wanted: readonly string[] | undefined,
   roster: Roster,
@@ -100,7 +100,7 @@ function assignTo(
     people?.map(({ id }) => id).join('+') ?? name;
   const other = row && others.find((one) => idsOf(one) !== idsOf(row));
   if (row !== undefined && other !== undefined && entry === undefined)
-    throw new BadGrading(`"${student}" could be ${idsOf(row)} or ${idsOf(other)}. Use the student's id.`);
+    throw new GradingError(`"${student}" could be ${idsOf(row)} or ${idsOf(other)}. Use the student's id.`);
   // A correction from one member counts for the whole group.
   const students = row?.students ?? (entry === undefined ? undefined : [personOf(entry)]);
   const name = row?.name ?? entry?.id;

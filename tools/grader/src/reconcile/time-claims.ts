@@ -2,7 +2,7 @@
 import { claim } from '../formats/claims.ts';
 import type { PlatformClaim } from '../platforms/platform.ts';
 import { downloadOf, listOf, PLATFORMS } from '../platforms/platforms.ts';
-import { parseMoment } from '../time/moments.ts';
+import { parseDateTime } from '../time/date-times.ts';
 import { until, type TimeClaim, type Timing } from '../time/timing.ts';
 
 /** A claim about the time, and who makes it. */
@@ -88,7 +88,7 @@ function ofNewUpload(timing: Timing): SourcedTime[] {
   );
   // On Moodle and in Git, a new upload keeps its name, and only the platform's time moves.
   const { last, shiftMs = 0 } = timing;
-  const msOf = (time: string): number => parseMoment(time, last.zone, last.dueMs) ?? 0;
+  const msOf = (time: string): number => parseDateTime(time, last.zone, last.dueMs) ?? 0;
   const known = earlier.replacedTimes?.flatMap((time) => [msOf(time), msOf(time) + shiftMs]);
   const hasMoved = replacedTimes.some((time) => known?.includes(msOf(time)) === false);
   const isRenamed = earlier.exportName !== undefined && earlier.exportName !== exportName;

@@ -3,7 +3,7 @@ import { claim, type Claim } from '../formats/claims.ts';
 import { hold, LIST_FIRST_TIME, LIST_THAT_TIME, type Hold } from '../formats/holds.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import { costAt, endsBeforeDue } from '../time/late.ts';
-import { formatTime, isInUtc } from '../time/moments.ts';
+import { formatTime, isInUtc } from '../time/date-times.ts';
 import { DAY_MS, zonesWithAnyChange } from '../time/zones.ts';
 import { conflictsWith } from './reconcile.ts';
 import { timeClaimsOf, type SourcedTime } from './time-claims.ts';

@@ -1,4 +1,4 @@
-import { jobBase, otherLanguage, ReferenceShelf, type Engine, type EngineOutcome } from '@lockstep/runs';
+import { jobBase, otherLanguage, ReferenceCache, type Engine, type EngineOutcome } from '@lockstep/runs';
 import type { Dialect, Job, LabInfo, Row, RunJobOptions } from '@lockstep/test-harness/runner';
 
 /*
@@ -77,5 +77,5 @@ async function counterpartOf(
 
 /** A submission in another language includes its lower layers, but the reference needs its own. */
 async function referenceLayers(engine: Engine, lab: LabInfo): Promise<Job['layers']> {
-  return jobBase(await new ReferenceShelf(engine, await engine.discoverLabs(lab.id)).load(lab)).layers;
+  return jobBase(await new ReferenceCache(engine, await engine.discoverLabs(lab.id)).load(lab)).layers;
 }

@@ -1,16 +1,16 @@
-import { jobBase, ReferenceShelf, runMany, testsOf, type Engine } from '@lockstep/runs';
+import { jobBase, ReferenceCache, runMany, testsOf, type Engine } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import type { Grading } from '../read/grading.ts';
 
-/** Runs the hidden tests on the references. Throws {@link BadGrading} if one fails, because it would be unfair. */
+/** Runs the hidden tests on the references. Throws {@link GradingError} if one fails, because it would be unfair. */
 export async function checkHiddenTests(
   engine: Engine,
   labs: readonly LabInfo[],
   { plans }: Grading,
   signal?: AbortSignal,
 ): Promise<void> {
-  const references = new ReferenceShelf(engine, labs);
+  const references = new ReferenceCache(engine, labs);
   for (const plan of plans) {
     const runs = testsOf(plan.lab)
       .filter(({ id }) => plan.hidden.has(id) && plan.awarded?.includes(id) !== true)
@@ -24,7 +24,7 @@ export async function checkHiddenTests(
     for (const { test, verdict } of rows) {
       if (verdict.status !== 'fail') continue;
       // An autograder shows this message to students, so it has no seed.
-      throw new BadGrading(
+      throw new GradingError(
         `The reference fails the hidden test ${test} (${verdict.property}), so nothing was graded. Fix the test, or ` +
           `list it under "drop". To see the failure, run "lockstep test ${plan.lab.id} --suite FILE --test ` +
           `${test} --seeds ${Math.max(20, plan.seedsOf(test))}".`,

@@ -1,5 +1,5 @@
-import { jobBase, keyOf, runMany, spareIndex, type Engine, type ReferenceShelf } from '@lockstep/runs';
-import type { AskedRun, Bundle, LabInfo, Row } from '@lockstep/test-harness/runner';
+import { jobBase, keyOf, runMany, spareIndex, type Engine, type ReferenceCache } from '@lockstep/runs';
+import type { RequestedRun, Bundle, LabInfo, Row } from '@lockstep/test-harness/runner';
 import { headline } from '@lockstep/test-harness/trace';
 import type { LabPlan } from '../settings/plan.ts';
 
@@ -30,7 +30,7 @@ export interface SeedFinding {
 }
 
 /** If our solution also fails this many replacements, the problem isn't the seed. */
-export const MOST_REPLACEMENTS = 3;
+export const MAX_SEED_REPLACEMENTS = 3;
 
 /** True if a run missed a deadline or exceeded a bound. */
 export function missesLimit({ verdict, notRun }: Row): boolean {
@@ -45,14 +45,14 @@ export function missesLimit({ verdict, notRun }: Row): boolean {
 /** Runs our solutions for a class. It builds and runs nothing before it's asked, and nothing twice. */
 export class SeedCheck {
   readonly #engine: Engine;
-  readonly #references: ReferenceShelf;
+  readonly #references: ReferenceCache;
   readonly #build: BuildWorked;
   readonly #signal: AbortSignal | undefined;
   readonly #solutions = new Map<string, Promise<WorkedCode>>();
   /** For each run, the rows of the job that it was part of. */
   readonly #jobs = new Map<string, Promise<readonly Row[]>>();
 
-  constructor(engine: Engine, references: ReferenceShelf, build: BuildWorked, signal?: AbortSignal) {
+  constructor(engine: Engine, references: ReferenceCache, build: BuildWorked, signal?: AbortSignal) {
     this.#engine = engine;
     this.#references = references;
     this.#build = build;
@@ -80,11 +80,11 @@ export class SeedCheck {
   }
 
   /** Returns our solution's verdict for each run that it could finish. */
-  async verdicts(plan: LabPlan, runs: readonly AskedRun[]): Promise<(Row['verdict'] | undefined)[]> {
+  async verdicts(plan: LabPlan, runs: readonly RequestedRun[]): Promise<(Row['verdict'] | undefined)[]> {
     if (runs.length === 0) return [];
     const name = JSON.stringify([plan.lab.id, plan.lab.dialect]);
     const solution = this.#solutions.getOrInsertComputed(name, () => this.#build(this.#engine, plan));
-    const idOf = (run: AskedRun): string => name + JSON.stringify(run);
+    const idOf = (run: RequestedRun): string => name + JSON.stringify(run);
     const missing = runs.filter((run) => !this.#jobs.has(idOf(run)));
     if (missing.length > 0) {
       const job = solution.then((code) => this.#run(code, plan, missing));
@@ -98,7 +98,7 @@ export class SeedCheck {
   }
 
   async #replace(plan: LabPlan, { test, seed }: Row, why: string): Promise<SeedFinding> {
-    for (let attempt = 0; attempt < MOST_REPLACEMENTS; attempt++) {
+    for (let attempt = 0; attempt < MAX_SEED_REPLACEMENTS; attempt++) {
       const replacement = plan.seedAt(test, spareIndex(seed, attempt));
       const [verdict] = await this.verdicts(plan, [{ test, seed: replacement }]);
       if (verdict?.status === 'pass') return { replacement, note: noteOnReplaced(test, why) };
@@ -112,7 +112,7 @@ export class SeedCheck {
   async #run(
     { lab, bundle, takes }: WorkedCode,
     { suites }: LabPlan,
-    runs: readonly AskedRun[],
+    runs: readonly RequestedRun[],
   ): Promise<Row[]> {
     const taken = runs.filter(({ test }) => takes(test));
     if (taken.length === 0) return [];

@@ -17,7 +17,7 @@ const BATCH = 4;
 /**
  * We start a helper only if the remaining runs need at least this long, because a new child process is slow at first.
  */
-const LEAST_LEFT_MS = 2000;
+const MIN_LEFT_MS = 2000;
 
 /** Counts the cores that no submission and no helper is using. */
 interface Cores {
@@ -100,7 +100,7 @@ class SharedJob {
     this.#spentMs += row.wallMs;
     this.#review(row);
     const leftMs = (this.#spentMs / this.#next) * (this.#taken - this.#next);
-    const isWanted = leftMs >= LEAST_LEFT_MS && !this.#stopHelpers.signal.aborted;
+    const isWanted = leftMs >= MIN_LEFT_MS && !this.#stopHelpers.signal.aborted;
     if (isWanted && this.#cores.spare() > this.#cores.helping) this.#helpers.push(this.#help());
   }
 

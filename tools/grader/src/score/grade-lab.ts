@@ -14,8 +14,8 @@ import {
   testsOf,
   type Engine,
   type Evidence,
-  type Loaded,
-  type ReferenceShelf,
+  type LoadedImplementation,
+  type ReferenceCache,
   type RunRequest,
   type RunsOutcome,
   type TestScore,
@@ -27,14 +27,14 @@ import { isMissing } from '../settings/catalogue.ts';
 import { isShown, type Grading } from '../read/grading.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import type { LabPlan } from '../settings/plan.ts';
-import { isAtStake, scoreMissing } from './remedies.ts';
+import { affectsScore, scoreMissing } from './remedies.ts';
 import type { SeedCheck } from '../run/seed-check.ts';
 
 /** The inputs for scoring one implementation in one lab. */
 export interface LabTask {
   readonly engine: Engine;
-  readonly references: ReferenceShelf;
-  readonly loaded: Loaded;
+  readonly references: ReferenceCache;
+  readonly loaded: LoadedImplementation;
   readonly plan: LabPlan;
   readonly grading: Grading;
   readonly signal: AbortSignal | undefined;
@@ -280,7 +280,7 @@ class Scoring {
     const { seedCheck, plan, onNote, onHold, onPlanned } = this.#task;
     const wanted: RunRequest[] = [];
     for (const [row, { note, replacement, isUnfairTest }] of (await seedCheck?.findings(plan, rows)) ?? []) {
-      if (isUnfairTest === true && isAtStake(plan, row.test)) onHold?.(hold('unfair-test', note));
+      if (isUnfairTest === true && affectsScore(plan, row.test)) onHold?.(hold('unfair-test', note));
       else onNote?.(note);
       if (replacement === undefined) continue;
       const runs = this.#tests.find(({ test }) => test.id === row.test)?.runs;
@@ -381,7 +381,7 @@ class Scoring {
       const isFinal =
         general !== true &&
         !plan.hidden.has(id) &&
-        isAtStake(plan, id) &&
+        affectsScore(plan, id) &&
         grading.overrides.every(({ target }) => target !== id);
       const isLost = id === failing.id || (isFinal && runs.some(({ verdict }) => verdict.status === 'fail'));
       return { id, possible: points, points: isLost ? 0 : points };

@@ -1,9 +1,9 @@
 import { assess, dividePoints, failedAspect, jobBase } from '@lockstep/runs';
-import type { Searched } from '@lockstep/test-harness/runner';
+import type { SearchOutcome } from '@lockstep/test-harness/runner';
 import { headline } from '@lockstep/test-harness/trace';
 import { isShown } from '../read/grading.ts';
 import { recordWithin, refuseFault, type LabScores, type LabTask } from './grade-lab.ts';
-import { missesLimit, MOST_REPLACEMENTS, noteOnReplaced } from '../run/seed-check.ts';
+import { missesLimit, MAX_SEED_REPLACEMENTS, noteOnReplaced } from '../run/seed-check.ts';
 
 /**
  * Runs the planned search, if any, and scores it like a test.
@@ -44,7 +44,7 @@ export async function scoreSearch(
   const { found, runs } = search;
   // A finding ends the search early. Count the remaining runs as done.
   while (left > 0) ran();
-  if (attempt < MOST_REPLACEMENTS && (await isUnfair(task, search)))
+  if (attempt < MAX_SEED_REPLACEMENTS && (await isUnfair(task, search)))
     return scoreSearch(task, tested, attempt + 1);
   const passed = { seed: '', verdict: { status: 'pass' }, reached: [] } as const;
   const rows = Array.from({ length: runs }, (_, i) => (i === runs - 1 ? found?.row : undefined) ?? passed);
@@ -71,7 +71,7 @@ export async function scoreSearch(
 }
 
 /** True if the search ended at a missed limit, and our own solution fails that run too. */
-async function isUnfair({ seedCheck, plan, onNote }: LabTask, { found }: Searched): Promise<boolean> {
+async function isUnfair({ seedCheck, plan, onNote }: LabTask, { found }: SearchOutcome): Promise<boolean> {
   if (seedCheck === undefined || found === undefined || !missesLimit(found.row)) return false;
   const { test, seed } = found.row;
   const [verdict] = await seedCheck.verdicts(plan, [{ test, seed, overrides: found.overrides }]);

@@ -1,7 +1,7 @@
 import { messageOf } from '@lockstep/files';
 import {
   findCeiling,
-  inDialect,
+  adaptLabToDialect,
   languageOf,
   listAdvice,
   locateEntry,
@@ -11,7 +11,7 @@ import {
   safeFolderName,
   sum,
   testsOf,
-  type Loaded,
+  type LoadedImplementation,
   type LoadedLayer,
   type TestScore,
 } from '@lockstep/runs';
@@ -45,18 +45,18 @@ import { ROUTINE_NOTES } from '../read/download/routine-notes.ts';
 import type { Submission } from '../formats/submission.ts';
 import { isShown } from '../read/grading.ts';
 import type { LabPlan } from '../settings/plan.ts';
-import { allowanceOf, describeOutOfTime, ranOutOfTime } from '../run/allowance.ts';
+import { cpuBudgetOf, describeOutOfTime, ranOutOfTime } from '../run/cpu-budget.ts';
 import {
   doubtOnEmpty,
   emptyFileIn,
-  held,
+  heldResult,
   refusal,
   resultOf,
   unfinished,
   unscored,
   type LabOutcome,
 } from './unscored.ts';
-import { isAtStake, withAward } from './remedies.ts';
+import { affectsScore, withAward } from './remedies.ts';
 import type { Activity, GradeOptions } from './grade-options.ts';
 
 const NO_TESTS = hold('no-tests', 'None of the graded tests applies.');
@@ -69,7 +69,7 @@ function labInDialect(
 ): LabInfo {
   const awarded = language.partsOf?.(lab, dialect) === undefined ? missing : [];
   const isAdded = (id: string): boolean => hidden.has(id) || id === search?.test.id || awarded.includes(id);
-  return inDialect(lab, language, dialect, isAdded, choose);
+  return adaptLabToDialect(lab, language, dialect, isAdded, choose);
 }
 
 /** Seeds that didn't run for lack of time count as failed, although a slow machine may be the cause. */
@@ -156,7 +156,11 @@ export class SubmissionGrader {
       if (read instanceof Error) throw read;
       const { hasSeveral = false } = this.#task.submission;
       if (!read.ok)
-        return held(lab, 'refused', hold(hasSeveral ? 'several-submissions' : 'unreadable', read.message));
+        return heldResult(
+          lab,
+          'refused',
+          hold(hasSeveral ? 'several-submissions' : 'unreadable', read.message),
+        );
       const language = await languageOf(read.sources);
       if (language !== undefined) return await this.#gradeIn(language, plan, read.sources);
       const { sources, folder, spelled, missing = '' } = locateEntry(lab, read.sources);
@@ -164,17 +168,18 @@ export class SubmissionGrader {
         const work = misplacedWork(lab, read.sources, this.#task.allLabs);
         const { identity, grading, nowMs } = this.#task;
         const early = doubtOnDeadline(identity.entries, plan.late ?? grading.late, nowMs);
-        if (work !== undefined) return held(lab, 'missing', hold('unclear-files', work));
-        if (early !== undefined) return held(lab, 'missing', { ...early, text: `${missing} ${early.text}` });
+        if (work !== undefined) return heldResult(lab, 'missing', hold('unclear-files', work));
+        if (early !== undefined)
+          return heldResult(lab, 'missing', { ...early, text: `${missing} ${early.text}` });
         return unscored(lab, 'missing', missing);
       }
-      if (plan.excludesTypeScript === true) return held(lab, 'not-graded', NO_TESTS);
+      if (plan.excludesTypeScript === true) return heldResult(lab, 'not-graded', NO_TESTS);
       const { problem, doubt } = otherVersions(
         lab,
         read.sources,
         spelled ?? posix.join(folder ?? '', lab.entry),
       );
-      if (problem !== undefined) return held(lab, 'missing', hold('unclear-files', problem));
+      if (problem !== undefined) return heldResult(lab, 'missing', hold('unclear-files', problem));
       if (spelled !== undefined) this.routineNotes.push(ROUTINE_NOTES.spelled(lab.entry, spelled));
       if (folder !== undefined) this.routineNotes.push(ROUTINE_NOTES.found(lab.entry, folder));
       this.code[lab.id] = hashOfCode(lab.entry, sources.files);
@@ -202,7 +207,7 @@ export class SubmissionGrader {
     const go = ignored.find(isOtherEntry);
     if (go === undefined) return result;
     const note = `There is both ${lab.entry} and ${show(go)}. To grade the Go code, delete the TypeScript files.`;
-    if (result.points === 0) return held(lab, 'missing', hold('unclear-files', note));
+    if (result.points === 0) return heldResult(lab, 'missing', hold('unclear-files', note));
     return { ...result, holds: [...(result.holds ?? []), hold('unclear-files', note)] };
   }
 
@@ -212,18 +217,18 @@ export class SubmissionGrader {
     const dialect = recognizeIn(common, language, plan.lab, sources);
     if (typeof dialect === 'string') {
       const reason = language.isUntestable?.(plan.lab, sources) === true ? 'no-tests' : 'unclear-files';
-      return held(plan.lab, 'refused', hold(reason, dialect));
+      return heldResult(plan.lab, 'refused', hold(reason, dialect));
     }
     const other = otherEdition(dialect, common);
-    if (other !== undefined) return { ...held(plan.lab, 'refused', hold('no-tests', other)), dialect };
+    if (other !== undefined) return { ...heldResult(plan.lab, 'refused', hold('no-tests', other)), dialect };
     const lab = labInDialect(plan, language, dialect);
-    if (lab.parts.length === 0) return held(plan.lab, 'not-graded', NO_TESTS);
+    if (lab.parts.length === 0) return heldResult(plan.lab, 'not-graded', NO_TESTS);
     // Only now do we know which of Go's own suites applies.
     const missing = testsOf(lab).flatMap((test) =>
-      isMissing(test) && isAtStake(plan, test.id) ? test.id : [],
+      isMissing(test) && affectsScore(plan, test.id) ? test.id : [],
     );
     if (missing.length > 0)
-      return held(plan.lab, 'not-graded', hold('no-tests', describeMissing(lab, missing)));
+      return heldResult(plan.lab, 'not-graded', hold('no-tests', describeMissing(lab, missing)));
     this.code[lab.id] = hashOfFiles(language.ownFiles(lab, sources));
     const warnings = [...language.warnings(sources, lab)];
     const facts = { dialect, ...(warnings.length === 0 ? {} : { warnings }) };
@@ -233,7 +238,7 @@ export class SubmissionGrader {
     if (!built.ok) {
       // Only a compile error is certain to be the student's fault.
       if (built.code === 'syntax') return { ...unscored(plan.lab, 'refused', built.message), ...facts };
-      return { ...held(plan.lab, 'refused', hold('unreadable', built.message)), ...facts };
+      return { ...heldResult(plan.lab, 'refused', hold('unreadable', built.message)), ...facts };
     }
     const skippedTests =
       lab.skipped?.filter(({ id }) => testsOf(plan.lab).some((test) => test.id === id)) ?? [];
@@ -248,11 +253,16 @@ export class SubmissionGrader {
     return { ...result, ...facts, ...own, ...(skippedTests.length === 0 ? {} : { skippedTests }) };
   }
 
-  async #score(plan: LabPlan, bundle: Bundle, layers: Loaded['layers'], inGo?: Sources): Promise<LabOutcome> {
+  async #score(
+    plan: LabPlan,
+    bundle: Bundle,
+    layers: LoadedImplementation['layers'],
+    inGo?: Sources,
+  ): Promise<LabOutcome> {
     const { options, submission, ...rest } = this.#task;
     const { lab, suites } = plan;
     const { progress, signal } = options;
-    const wallMs = allowanceOf(plan, rest.grading);
+    const wallMs = cpuBudgetOf(plan, rest.grading);
     const holds = new Map<string, Hold>();
     const task = {
       ...rest,
@@ -276,7 +286,7 @@ export class SubmissionGrader {
     const rows = [...tested.rows, ...searched.rows];
     if (ranOutOfTime(rows))
       return {
-        ...held(lab, 'not-graded', hold('out-of-time', describeOutOfTime(wallMs))),
+        ...heldResult(lab, 'not-graded', hold('out-of-time', describeOutOfTime(wallMs))),
         hash: bundle.hash,
       };
     const failures = [...tested.failures, ...searched.failures];
@@ -287,7 +297,7 @@ export class SubmissionGrader {
       path === undefined ? [] : [[id, below.hash] as const],
     );
     const points = sum(tests.map((test) => test.points));
-    const counts = ({ test }: Row): boolean => isAtStake(plan, test);
+    const counts = ({ test }: Row): boolean => affectsScore(plan, test);
     const ceiling = findCeiling(plan, scores, rows.filter(counts));
     const advice = listAdvice(
       tested.rows,
@@ -334,7 +344,7 @@ export class SubmissionGrader {
   async #layersOf(
     plan: LabPlan,
     everything: Sources,
-  ): Promise<{ loaded: Loaded['layers'] } | { refused: LabOutcome }> {
+  ): Promise<{ loaded: LoadedImplementation['layers'] } | { refused: LabOutcome }> {
     const { engine, references, allLabs } = this.#task;
     if (plan.layers !== 'own') return { loaded: await references.layersOf(plan.lab) };
     const layers: Record<string, LoadedLayer> = {};
@@ -348,7 +358,9 @@ export class SubmissionGrader {
       const why = `${plan.lab.title} is graded on top of the student's own implementation.`;
       // The student may have written the layer, and only left it out of the upload.
       if (doubt !== undefined || sources === undefined)
-        return { refused: held(plan.lab, 'refused', hold('unclear-files', `${doubt ?? missing} ${why}`)) };
+        return {
+          refused: heldResult(plan.lab, 'refused', hold('unclear-files', `${doubt ?? missing} ${why}`)),
+        };
       const built = await engine.buildSources(sources, below);
       if (!built.ok) return { refused: refusal(plan.lab, below, sources, built) };
       const reference = await references.bundleIfThere(id);

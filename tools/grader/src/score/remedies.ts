@@ -6,13 +6,13 @@ import type { LabPlan } from '../settings/plan.ts';
 import type { Results } from '../formats/results.ts';
 
 /** True unless the test is dropped or awarded. Only then can its runs cost points or trigger a ceiling. */
-export function isAtStake({ dropped = [], awarded = [] }: LabPlan, test: string): boolean {
+export function affectsScore({ dropped = [], awarded = [] }: LabPlan, test: string): boolean {
   return !dropped.includes(test) && !awarded.includes(test);
 }
 
 /** Gives an awarded test its points. Its verdict stays, because the failure may still be a real bug. */
 export function withAward(plan: LabPlan, score: TestScore): TestScore {
-  if (isAtStake(plan, score.id) || score.status === 'pass') return score;
+  if (affectsScore(plan, score.id) || score.status === 'pass') return score;
   const { points = 0 } = testsOf(plan.lab).find(({ id }) => id === score.id) ?? {};
   return { ...score, points, possible: points, note: AWARDED };
 }

@@ -1,5 +1,12 @@
 import { messageOf } from '@lockstep/files';
-import type { Credit, Deduction, Engine, Loaded, ReferenceShelf, TestScore } from '@lockstep/runs';
+import type {
+  Credit,
+  Deduction,
+  Engine,
+  LoadedImplementation,
+  ReferenceCache,
+  TestScore,
+} from '@lockstep/runs';
 import type { Limits, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { installedCatalogue } from '../settings/choose-catalogue.ts';
@@ -27,7 +34,7 @@ export interface ScoringOptions {
   readonly isRecorded?: (test: string) => boolean;
   /** Returns an earlier recording of this run, if there is one. */
   readonly known?: (row: Row) => Failure | undefined;
-  readonly references: ReferenceShelf;
+  readonly references: ReferenceCache;
   /** How many child processes to use. */
   readonly parallel?: number;
   readonly signal?: AbortSignal;
@@ -50,7 +57,11 @@ export interface LabScores {
 }
 
 /** Scores one implementation on a list of tests, without a class or a `grading.yaml`. */
-export async function scoreLab(engine: Engine, loaded: Loaded, options: ScoringOptions): Promise<LabScores> {
+export async function scoreLab(
+  engine: Engine,
+  loaded: LoadedImplementation,
+  options: ScoringOptions,
+): Promise<LabScores> {
   const { references, signal, parallel, known = () => undefined, isRecorded = () => true } = options;
   const plan = planOf(loaded, options);
   const seen: Row[] = [];
@@ -86,7 +97,7 @@ export async function scoreLab(engine: Engine, loaded: Loaded, options: ScoringO
   }
 }
 
-function planOf({ lab, suites }: Loaded, options: ScoringOptions): LabPlan {
+function planOf({ lab, suites }: LoadedImplementation, options: ScoringOptions): LabPlan {
   const { tests, seedsOf, seedAt, isAdded = () => false, suitesOf = () => suites } = options;
   return {
     lab: { ...lab, parts: [{ id: '', title: '', tests }] },

@@ -3,7 +3,7 @@ import { sum, testsOf } from '@lockstep/runs';
 import { show, type Sources } from '@lockstep/test-harness/load';
 import type { BuildOutcome, LabInfo } from '@lockstep/test-harness/runner';
 import { doubtOnDeadline } from '../reconcile/evidence.ts';
-import type { Absent } from '../reconcile/match.ts';
+import type { AbsentStudent } from '../reconcile/match.ts';
 import { followImports } from '../read/download/plain-code.ts';
 import type { Grading } from '../read/grading.ts';
 import { hold, type Hold } from '../formats/holds.ts';
@@ -21,7 +21,7 @@ export function refusal(
 ): LabOutcome {
   const empty = code === 'syntax' ? undefined : emptyFileIn(built, sources);
   if (empty === undefined) return unscored(lab, 'refused', message);
-  return held(lab, 'refused', doubtOnEmpty(empty));
+  return heldResult(lab, 'refused', doubtOnEmpty(empty));
 }
 
 /** The doubt about work that earns nothing and has an empty file. */
@@ -39,8 +39,8 @@ export function emptyFileIn({ entry }: LabInfo, { files }: Sources): string | un
  *
  * @param doubt a reason that applies to the whole class.
  */
-export function nothing(
-  absent: Absent,
+export function missingResult(
+  absent: AbsentStudent,
   { plans, late }: Grading,
   doubt: string | undefined,
   nowMs: number,
@@ -50,13 +50,17 @@ export function nothing(
   const labs = plans.map(({ lab, late: own = late }) => {
     const why = evidence ?? doubtOnDeadline(identity.entries, own, nowMs);
     if (why === undefined) return unscored(lab, 'missing', 'Nothing was handed in.');
-    return held(lab, why.reason === 'unreadable' ? 'refused' : 'not-graded', why);
+    return heldResult(lab, why.reason === 'unreadable' ? 'refused' : 'not-graded', why);
   });
   return resultOf(name, labs);
 }
 
 /** The result of a lab that has no score until the teacher has settled a doubt. */
-export function held(lab: LabInfo, status: 'missing' | 'refused' | 'not-graded', doubt: Hold): LabOutcome {
+export function heldResult(
+  lab: LabInfo,
+  status: 'missing' | 'refused' | 'not-graded',
+  doubt: Hold,
+): LabOutcome {
   return { ...unscored(lab, status, doubt.text), needsReview: true, holds: [doubt] };
 }
 

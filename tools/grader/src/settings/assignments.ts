@@ -1,8 +1,8 @@
 /* Turns each assignment of a term into the settings that a file for it alone would have. */
 import { resolve } from 'node:path';
 import { latePolicy } from '../time/late.ts';
-import { BadGrading } from '../formats/bad-grading.ts';
-import { atSetting, type Locate } from './places.ts';
+import { GradingError } from '../formats/grading-error.ts';
+import { atSetting, type SettingLocator } from './places.ts';
 import type { ReadConfig } from './read-settings.ts';
 import type { AssignmentConfig, GradingConfig, GradingFile, LabConfig } from '../formats/schema.ts';
 
@@ -31,22 +31,22 @@ const NOT_SHARED = [
   'termLateHours.results',
 ];
 
-/** Lists a file's assignments in the order of their due dates. Throws {@link BadGrading}. */
-export function assignmentsOf(file: GradingFile, folder: string, locate: Locate): Assignment[] {
+/** Lists a file's assignments in the order of their due dates. Throws {@link GradingError}. */
+export function assignmentsOf(file: GradingFile, folder: string, locate: SettingLocator): Assignment[] {
   for (const path of NOT_SHARED.map((key) => key.split('.')))
     if (path.reduce<unknown>((all, key) => Reflect.get(Object(all), key), file) !== undefined)
-      throw new BadGrading(
+      throw new GradingError(
         locate(path, `Move the settings of "${path.join('.')}" into the assignments that they are for.`),
       );
   const all: Assignment[] = [];
   for (const [name, own] of Object.entries(file.assignments ?? {}))
     atSetting(locate, ['assignments', name], () => {
       if (!/^[a-z\d][\w-]*$/i.test(name))
-        throw new BadGrading(`Students type an assignment's name, so use only a-z, digits, "-" and "_".`);
+        throw new GradingError(`Students type an assignment's name, so use only a-z, digits, "-" and "_".`);
       const config = configOf(file, own);
       const results = resolve(folder, own.results ?? `results/${name}`);
       const twin = findAssignment(all, name) ?? all.find((one) => one.results === results);
-      if (twin) throw new BadGrading(`${twin.name} already has this name or this folder for its results.`);
+      if (twin) throw new GradingError(`${twin.name} already has this name or this folder for its results.`);
       const { dueMs = 0 } = latePolicy(config.late) ?? {};
       const sharedLists = [file.roster?.file ?? []].flat().length;
       const lists = [own.roster?.file ?? [], own.roster?.groups ?? [], own.overrides ?? []].flat();
@@ -61,7 +61,7 @@ function configOf(term: GradingFile, own: AssignmentConfig): GradingConfig {
   const { assignments: _, ...shared } = term;
   const { lab, due, late, roster, overrides, released: __, results: ___, parts = [], points, ...rest } = own;
   if (typeof points === 'number' && own.weight !== undefined)
-    throw new BadGrading('"points" and "weight" mean the same here. Keep one.');
+    throw new GradingError('"points" and "weight" mean the same here. Keep one.');
   const { tests = [] } = own;
   const wholeParts = (Array.isArray(parts) ? parts : Object.keys(parts))
     .map((part) => `${lab}/${part}/`)

@@ -1,7 +1,7 @@
 /* Records a lab's tests as a catalogue, and gives today's lab the tests and points of a recorded one. */
 import { partOfTest, testsOf } from '@lockstep/runs';
 import type { LabInfo, Language, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
-import { fitsPattern } from '../formats/patterns.ts';
+import { matchesPattern } from '../formats/patterns.ts';
 import type { Catalogue, Points } from '../formats/terms.ts';
 
 /** Takes the place of a recorded test that no longer exists. It has that test's points, but can't run. */
@@ -87,7 +87,8 @@ function isAskedFor(
   const recorded = [tests, ...goSuites].flatMap((suite) => Object.keys(suite));
   return patterns.some(
     (pattern) =>
-      pattern === id || (fitsPattern(id, pattern) && !recorded.some((one) => fitsPattern(one, pattern))),
+      pattern === id ||
+      (matchesPattern(id, pattern) && !recorded.some((one) => matchesPattern(one, pattern))),
   );
 }
 

@@ -1,5 +1,5 @@
 /* Decides whose tests, points and rules of scoring apply, for both `lockstep course` and the grader. */
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import type { Results } from '../formats/results.ts';
 import type { Catalogue } from '../formats/terms.ts';
 import { FROZEN_VERSIONS, frozenCatalogue } from '../migrations/frozen-list.ts';
@@ -45,7 +45,7 @@ export function gradedCatalogue(
   return results?.labs.find(({ id }) => id === lab)?.terms.catalogue;
 }
 
-/** Chooses an assignment's catalogue, which together with the settings gives its terms. Throws {@link BadGrading}. */
+/** Chooses an assignment's catalogue, which together with the settings gives its terms. Throws {@link GradingError}. */
 export function chooseCatalogue(lab: string, evidence: Evidence, purpose: Purpose): Choice {
   const { asked, graded, hasRecord = false, term = [] } = evidence;
   if (asked !== undefined) return { catalogue: askedCatalogue(lab, asked, evidence), reason: 'asked' };
@@ -72,7 +72,7 @@ function askedCatalogue(lab: string, version: string, evidence: Evidence): Catal
   const recorded = recordedFor(lab, evidence).map((one) => one.version);
   const known = new Set([...recorded, ...FROZEN_VERSIONS, lockstepVersion()]);
   const name = evidence.assignment ?? lab;
-  throw new BadGrading(
+  throw new GradingError(
     `Neither the lock file nor the results have the tests of ${name} from "${version}". "testsFrom" takes one of ` +
       `these versions: ${[...known].join(', ')}.`,
   );

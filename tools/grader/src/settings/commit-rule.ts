@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import type { GradingConfig, LabConfig } from '../formats/schema.ts';
 
-/** Returns which commit of a clone these labs grade, unless that is its working tree. Throws {@link BadGrading}. */
+/** Returns which commit of a clone these labs grade, unless that is its working tree. Throws {@link GradingError}. */
 export function commitRuleOf(
   config: GradingConfig,
   labs: readonly { readonly id: string }[],
@@ -10,8 +10,10 @@ export function commitRuleOf(
   const settings = labs.map(({ id }) => config.labs?.[id]);
   const rule = settings[0]?.commit;
   if (settings.some((one) => !isDeepStrictEqual(one?.commit, rule)))
-    throw new BadGrading('These labs have different settings for "commit". Grade one at a time, with --lab.');
+    throw new GradingError(
+      'These labs have different settings for "commit". Grade one at a time, with --lab.',
+    );
   if (rule === 'before-deadline' && settings.some((one) => (one?.late ?? config.late) === undefined))
-    throw new BadGrading('"commit: before-deadline" needs a due date. Set "due" under "late".');
+    throw new GradingError('"commit: before-deadline" needs a due date. Set "due" under "late".');
   return rule;
 }

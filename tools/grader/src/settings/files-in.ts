@@ -2,7 +2,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** A class list is much smaller than this. */
-const MOST_BYTES = 1 << 22;
+const MAX_BYTES = 1 << 22;
 
 /** Lists the names of a folder's small files that match. */
 export function filesIn(folder: string, names: RegExp): string[] {
@@ -13,7 +13,7 @@ export function filesIn(folder: string, names: RegExp): string[] {
         names.test(name) && !/^[.~]/.test(name)
           ? statSync(join(folder, name), { throwIfNoEntry: false })
           : undefined;
-      return stats?.isFile() === true && stats.size <= MOST_BYTES;
+      return stats?.isFile() === true && stats.size <= MAX_BYTES;
     });
   } catch {
     return [];

@@ -1,5 +1,5 @@
 /* The items that a person grades, such as style. The file of overrides gives their points. */
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import type { GradingConfig, LabConfig } from '../formats/schema.ts';
 
 /** One item under `manual` in the settings. */
@@ -10,12 +10,12 @@ export interface ManualItem {
   readonly points: number;
 }
 
-/** Lists a lab's items. Throws {@link BadGrading} for a name that a line of overrides couldn't refer to. */
+/** Lists a lab's items. Throws {@link GradingError} for a name that a line of overrides couldn't refer to. */
 export function manualItemsOf(lab: string, { manual = {} }: LabConfig): ManualItem[] {
   const taken = new Set(['total', lab]);
   return Object.entries(manual).map(([name, points]) => {
     if (!/^\p{L}[\p{L}\p{M}\p{N}_-]*$/u.test(name) || taken.has(name.toLowerCase()))
-      throw new BadGrading(
+      throw new GradingError(
         `"${name}" can't be a name under "manual". Use one word that means nothing else, such as "style".`,
       );
     taken.add(name.toLowerCase());
@@ -33,11 +33,13 @@ export function nameOfItem({ id }: Pick<ManualItem, 'id'>): string {
   return id.slice(id.indexOf('/') + 1);
 }
 
-/** Returns the id of the item that a line names, if any. Throws {@link BadGrading} if several labs have that name. */
+/** Returns the id of the item that a line names, if any. Throws {@link GradingError} if several labs have that name. */
 export function itemNamed(where: string, typed: string, ids: readonly string[]): string | undefined {
   const isTyped = (text: string): boolean => text.toLowerCase() === typed.toLowerCase();
   const meant = ids.filter((id) => isTyped(id) || isTyped(nameOfItem({ id })));
   if (meant.length > 1)
-    throw new BadGrading(`${where}: several labs have "${typed}". Write one of these: ${meant.join(', ')}.`);
+    throw new GradingError(
+      `${where}: several labs have "${typed}". Write one of these: ${meant.join(', ')}.`,
+    );
   return meant[0];
 }

@@ -1,6 +1,6 @@
 /* A test that needs a later part's steps counts with that part. */
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { fitsPattern } from '../formats/patterns.ts';
+import { matchesPattern } from '../formats/patterns.ts';
 
 /** A test that is graded with a later part than its id says. */
 export interface MovedTest {
@@ -14,14 +14,14 @@ export interface MovedTest {
 export function movedTests(lab: LabInfo, patterns: readonly string[]): MovedTest[] {
   // A course's lab already has the tests that its teacher's plan chose.
   if (lab.course !== undefined) return [];
-  const fits = (id: string, among = patterns): boolean => among.some((one) => fitsPattern(id, one));
+  const fits = (id: string, among = patterns): boolean => among.some((one) => matchesPattern(id, one));
   return lab.parts.flatMap((own) =>
     own.tests.flatMap(({ id }): MovedTest[] => {
       const part = lab.neededParts?.[id.slice(lab.id.length + 1)];
       if (part === undefined) return [];
       if (!own.tests.some((test) => fits(test.id)))
         return fits(`${lab.id}/${part}/*`) ? [{ id, part, isListed: true }] : [];
-      const narrow = patterns.filter((one) => !fitsPattern(`${lab.id}/${own.id}/*`, one));
+      const narrow = patterns.filter((one) => !matchesPattern(`${lab.id}/${own.id}/*`, one));
       const isReached = lab.parts.some((one) => one.id >= part && one.tests.some((test) => fits(test.id)));
       return fits(id) && !fits(id, narrow) && !isReached ? [{ id, part, isListed: false }] : [];
     }),

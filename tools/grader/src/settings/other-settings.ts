@@ -1,6 +1,6 @@
 /* A folder may have several files of settings, such as one for each week or for each class. */
 import { join, resolve } from 'node:path';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import type { GradingConfig } from '../formats/schema.ts';
 import { filesIn } from './files-in.ts';
 import { readGradingConfig, type ReadConfig } from './read-settings.ts';
@@ -30,7 +30,7 @@ export function otherSettings(read: ReadConfig): (NamedLists & { readonly name: 
       const other = readGradingConfig(join(read.folder, name));
       return configsOf(other).some((one) => ours.includes(workOf(one))) ? [] : { name, ...namedLists(other) };
     } catch (error) {
-      if (error instanceof BadGrading) return [];
+      if (error instanceof GradingError) return [];
       throw error;
     }
   });

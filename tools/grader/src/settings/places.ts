@@ -1,12 +1,12 @@
 /* Finds the line of a mistake in `grading.yaml`. */
 import { isMap, isNode, LineCounter, parseDocument, visit } from 'yaml';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 
 /** Puts the file and the line before a message about the setting at this path. */
-export type Locate = (path: readonly PropertyKey[], message: string) => string;
+export type SettingLocator = (path: readonly PropertyKey[], message: string) => string;
 
-/** Makes a file's {@link Locate}. If the message quotes a key or value of the setting, it gets that one's line. */
-export function locator(file: string, text: string): Locate {
+/** Makes a file's {@link SettingLocator}. If the message quotes a key or value of the setting, it gets that one's line. */
+export function locator(file: string, text: string): SettingLocator {
   return (path, message) => {
     const lineCounter = new LineCounter();
     let node: unknown = parseDocument(text, { lineCounter }).contents;
@@ -28,11 +28,15 @@ export function locator(file: string, text: string): Locate {
   };
 }
 
-/** Interprets a setting, and adds its line to any {@link BadGrading}. */
-export function atSetting<T>(locate: Locate | undefined, path: readonly string[], interpret: () => T): T {
+/** Interprets a setting, and adds its line to any {@link GradingError}. */
+export function atSetting<T>(
+  locate: SettingLocator | undefined,
+  path: readonly string[],
+  interpret: () => T,
+): T {
   try {
     return interpret();
   } catch (error) {
-    throw error instanceof BadGrading && locate ? new BadGrading(locate(path, error.message)) : error;
+    throw error instanceof GradingError && locate ? new GradingError(locate(path, error.message)) : error;
   }
 }

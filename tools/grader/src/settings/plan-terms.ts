@@ -1,7 +1,7 @@
 import { roundPoints, sum, testsOf } from '@lockstep/runs';
 import type { TestInfo } from '@lockstep/test-harness/runner';
-import { BadGrading } from '../formats/bad-grading.ts';
-import { lastFitting, patternsOf } from '../formats/patterns.ts';
+import { GradingError } from '../formats/grading-error.ts';
+import { lastMatchingValue, patternsOf } from '../formats/patterns.ts';
 import type { GradingConfig, LabConfig } from '../formats/schema.ts';
 import type { Terms } from '../formats/terms.ts';
 import { latePolicy, lateTerms } from '../time/late.ts';
@@ -25,7 +25,7 @@ export function termsOfPlan(plan: LabPlan, config: GradingConfig, goEdition: str
   const goPoints = pointsOf(goTests);
   const late = plan.late ?? latePolicy(config.late);
   if (late?.deductedBy === 'platform' && (config.termLateDays ?? config.termLateHours) !== undefined)
-    throw new BadGrading(
+    throw new GradingError(
       "The platform would also charge for the term's free late days or hours. " +
         'Remove those, or set "deductedBy: lockstep".',
     );
@@ -61,7 +61,7 @@ function pointsOf(tests: readonly TestInfo[]): Terms['points'] {
 function ownSeedsOf(tests: readonly TestInfo[], settings: LabConfig): Record<string, number> {
   const byTest: Record<string, number> = {};
   for (const { id } of tests) {
-    const seeds = lastFitting(id, settings.seeds);
+    const seeds = lastMatchingValue(id, settings.seeds);
     if (seeds !== undefined) byTest[id] = seeds;
   }
   return byTest;

@@ -12,12 +12,12 @@ import {
 import { installedCatalogue } from './choose-catalogue.ts';
 import { manualItemsOf, type ManualItem } from './manual-items.ts';
 import { movedTests, type MovedTest } from './needed-parts.ts';
-import { fitsPattern, lastFitting, patternsOf } from '../formats/patterns.ts';
+import { matchesPattern, lastMatchingValue, patternsOf } from '../formats/patterns.ts';
 import type { GradingConfig, LabConfig } from '../formats/schema.ts';
 import { narrowSearch, planSearch, SEARCH_PART, searchPart, type SearchPlan } from './search-plan.ts';
 import type { Catalogue } from '../formats/terms.ts';
 import { withoutReweighing } from './weighted-points.ts';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 
 /** Which tests of a lab are graded, and how. */
 export interface LabPlan {
@@ -88,7 +88,7 @@ export interface PlanInput {
   readonly unfairSeeds?: GradingConfig['unfairSeeds'];
 }
 
-/** Plans the grading of a lab. Throws {@link BadGrading} if a test or part is unknown, or no longer exists. */
+/** Plans the grading of a lab. Throws {@link GradingError} if a test or part is unknown, or no longer exists. */
 export function planLab(input: PlanInput): LabPlan {
   const { suites, testsBySuite, seeds, secret, catalogue = installedCatalogue() } = input;
   const recorded = withCatalogue(input, catalogue);
@@ -108,7 +108,7 @@ export function planLab(input: PlanInput): LabPlan {
   const named = suiteNamedBy(input.config, all, otherSuites);
   const inOther = extra.length > 0 ? [...inTypeScript, ...planOther(extra)] : named && planOther(named);
   const graded = inOther === undefined ? inTypeScript : alignedWith(inTypeScript, inOther);
-  if (graded.length === 0) throw new BadGrading(`${lab.title} has no tests left to grade.`);
+  if (graded.length === 0) throw new GradingError(`${lab.title} has no tests left to grade.`);
   const search = wantedSearch && narrowSearch(wantedSearch, lab, testsIn(graded));
   const unweighted = search === undefined ? graded : [...graded, searchPart(search)];
   const parts = config.weight === undefined ? unweighted : scaled(unweighted, config.weight);
@@ -144,7 +144,8 @@ export function planLab(input: PlanInput): LabPlan {
       .filter(({ id }) => !testsIn(parts).some((test) => test.id === id)),
     excludesTypeScript: inTypeScript.length === 0,
     suitesOf: (test) => suites.filter((file) => testsBySuite.get(file)?.has(test) === true),
-    seedsOf: (test) => (search?.test.id === test ? search.runs : (lastFitting(test, config.seeds) ?? seeds)),
+    seedsOf: (test) =>
+      search?.test.id === test ? search.runs : (lastMatchingValue(test, config.seeds) ?? seeds),
     seedAt: (test, index) => (secret === undefined ? graderSeed(index) : secretSeed(secret, test, index)),
   });
 }
@@ -207,24 +208,25 @@ function select(recorded: Recorded, catalogue: Catalogue, written: LabConfig): S
   const moved = movedTests(lab, patterns);
   const isListed = (id: string): boolean =>
     !dropped.includes(id) &&
-    (moved.find((test) => test.id === id)?.isListed ?? patterns.some((pattern) => fitsPattern(id, pattern)));
+    (moved.find((test) => test.id === id)?.isListed ??
+      patterns.some((pattern) => matchesPattern(id, pattern)));
   return { extra, otherSuites, wantedSearch, dropped, awarded, moved, isListed };
 }
 
-/** Returns the plan. Throws {@link BadGrading} if it depends on a test or a scenario that no longer exists. */
+/** Returns the plan. Throws {@link GradingError} if it depends on a test or a scenario that no longer exists. */
 function refuseMissing(plan: LabPlan): LabPlan {
   const { lab, catalogue, search, missing = [], awarded = [], dropped = [] } = plan;
   const isSearchAtStake = search !== undefined && !awarded.includes(search.test.id);
   const scenarios = isSearchAtStake ? missingScenarios(lab, catalogue).map(({ id }) => id) : [];
   const open = [...missing, ...scenarios].filter((id) => !awarded.includes(id) && !dropped.includes(id));
-  if (open.length > 0) throw new BadGrading(describeMissing(lab, open));
+  if (open.length > 0) throw new GradingError(describeMissing(lab, open));
   return plan;
 }
 
 /** Plans an assignment. A part of hidden tests counts without being listed, and remedies must be for its own tests. */
 export function planAssignment(input: PlanInput): LabPlan {
   const { tests = ['*'], drop = [], award = [] } = input.config;
-  const isListed = (id: string): boolean => tests.some((pattern) => fitsPattern(id, pattern));
+  const isListed = (id: string): boolean => tests.some((pattern) => matchesPattern(id, pattern));
   const hidden = [...input.testsBySuite.values()].flatMap((ids) => [...ids]);
   const apart = hidden.filter((id) => !input.lab.parts.some((part) => part.id === id.split('/')[1]));
   const added = apart.some(isListed) ? [] : apart;
@@ -236,8 +238,8 @@ export function planAssignment(input: PlanInput): LabPlan {
       partOfTest(id) === SEARCH_PART ||
       plan.moved?.some((test) => test.id === id),
   );
-  const stray = [...drop, ...award].find((pattern) => !remedied.some((id) => fitsPattern(id, pattern)));
-  if (stray !== undefined) throw new BadGrading(`"${stray}" isn't a test of this assignment.`);
+  const stray = [...drop, ...award].find((pattern) => !remedied.some((id) => matchesPattern(id, pattern)));
+  if (stray !== undefined) throw new GradingError(`"${stray}" isn't a test of this assignment.`);
   const lab = { ...plan.lab, parts: input.lab.parts };
   return plan.search ? { ...plan, search: narrowSearch(plan.search, lab, testsOf(plan.lab)) } : plan;
 }
@@ -281,7 +283,7 @@ function alignedWith(parts: readonly PartInfo[], others: PartInfo[]): PartInfo[]
 }
 
 function hasMatch(tests: readonly TestInfo[], pattern: string): boolean {
-  return tests.some(({ id }) => fitsPattern(id, pattern));
+  return tests.some(({ id }) => matchesPattern(id, pattern));
 }
 
 function planParts(
@@ -290,7 +292,7 @@ function planParts(
   config: LabConfig,
   moved: readonly MovedTest[] = [],
 ): PartInfo[] {
-  const pointsOf = (test: TestInfo): number => lastFitting(test.id, config.points) ?? test.points;
+  const pointsOf = (test: TestInfo): number => lastMatchingValue(test.id, config.points) ?? test.points;
   const graded = parts.map((part) => ({ ...part, tests: part.tests.filter(isGraded) }));
   // A moved test shares the later part's total, but stays listed in its own part, as it is at home.
   const payerOf = (test: TestInfo, own: PartInfo): string =>
@@ -335,11 +337,11 @@ function remediesOf(
   checkNames(lab, tests, { tests: [...drop, ...award] });
   const ids = [...new Set(tests.map(({ id }) => id))];
   const matching = (patterns: readonly string[]): string[] =>
-    ids.filter((id) => patterns.some((pattern) => fitsPattern(id, pattern)));
+    ids.filter((id) => patterns.some((pattern) => matchesPattern(id, pattern)));
   const [dropped, awarded] = [matching(drop), matching(award)];
   const both = dropped.find((id) => awarded.includes(id));
   if (both !== undefined)
-    throw new BadGrading(`${both} is listed under both "drop" and "award". Choose one.`);
+    throw new GradingError(`${both} is listed under both "drop" and "award". Choose one.`);
   return { dropped, awarded };
 }
 
@@ -353,11 +355,11 @@ function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig)
   const { firstSteps } = lab;
   const unmatched = patternsOf(config).filter((pattern) => !hasMatch(tests, pattern));
   if (firstSteps && (unknown === firstSteps.id || unmatched.some((one) => hasMatch(firstSteps.tests, one))))
-    throw new BadGrading(`${lab.title}: part ${firstSteps.id} isn't graded. Leave it out of the settings.`);
+    throw new GradingError(`${lab.title}: part ${firstSteps.id} isn't graded. Leave it out of the settings.`);
   if (unknown !== undefined)
-    throw new BadGrading(`${lab.title} has no part "${unknown}"; it has ${letters.join(', ')}.`);
+    throw new GradingError(`${lab.title} has no part "${unknown}"; it has ${letters.join(', ')}.`);
   for (const pattern of patternsOf(config)) {
-    if (pattern.startsWith('!')) throw new BadGrading('To leave a test out, list its id under "drop".');
+    if (pattern.startsWith('!')) throw new GradingError('To leave a test out, list its id under "drop".');
     if (hasMatch(tests, pattern)) continue;
     // `--test` takes part of an id, and the report's columns show only its end.
     const meant = [
@@ -370,6 +372,6 @@ function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig)
       meant.length > 0
         ? `Did you mean ${[...new Set(meant)].join(', ')}?`
         : '`lockstep labs LAB --tests` lists the tests.';
-    throw new BadGrading(`${lab.title} has no test "${pattern}". ${advice}`);
+    throw new GradingError(`${lab.title} has no test "${pattern}". ${advice}`);
   }
 }

@@ -5,9 +5,9 @@ import type { ZodType } from 'zod';
 import type { $ZodIssue } from 'zod/v4/core';
 import { latePolicy } from '../time/late.ts';
 import { assignmentsOf, type Assignment } from './assignments.ts';
-import { atSetting, locator, type Locate } from './places.ts';
+import { atSetting, locator, type SettingLocator } from './places.ts';
 import { gradingFileSchema, gradingSchema, type GradingConfig } from '../formats/schema.ts';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import { readBytes, readText } from '../formats/tables.ts';
 import { checkYamlDepth } from '../formats/yaml-depth.ts';
 
@@ -15,7 +15,7 @@ import { checkYamlDepth } from '../formats/yaml-depth.ts';
 export interface ReadConfig {
   readonly config: GradingConfig;
   readonly folder: string;
-  readonly locate?: Locate;
+  readonly locate?: SettingLocator;
   /** The term's assignments, if the file has any. */
   readonly assignments?: readonly Assignment[];
   /** The one that `config` is for. Without it, a term's `config` has only the shared settings. */
@@ -24,7 +24,7 @@ export interface ReadConfig {
   readonly ignoresResults?: true;
 }
 
-/** Reads `grading.yaml`. Throws {@link BadGrading}. */
+/** Reads `grading.yaml`. Throws {@link GradingError}. */
 export function readGradingConfig(file: string): ReadConfig {
   const text = plainYaml(readText(file));
   checkYamlDepth(file, text);
@@ -33,20 +33,20 @@ export function readGradingConfig(file: string): ReadConfig {
     data = parse(text, { maxAliasCount: 100 });
   } catch (error) {
     const [what = ''] = (error as Error).message.split('\n');
-    throw new BadGrading(`${file} is not valid YAML: ${what.replace(/:$/, '')}.`);
+    throw new GradingError(`${file} is not valid YAML: ${what.replace(/:$/, '')}.`);
   }
   const [folder, locate] = [dirname(resolve(file)), locator(file, text)];
   const whole = validated(gradingFileSchema, tolerated(data), locate);
   const { assignments, late, ...config } = whole;
   if (config.termLateDays && config.termLateHours)
-    throw new BadGrading(locate(['termLateHours'], 'Set either "termLateDays" or "termLateHours".'));
+    throw new GradingError(locate(['termLateHours'], 'Set either "termLateDays" or "termLateHours".'));
   if (assignments === undefined) return { config: validated(gradingSchema, whole, locate), folder, locate };
   // A mistake in the shared policy would otherwise get the line of the first assignment.
   atSetting(locate, ['late'], () => latePolicy({ ...late, due: '2000-01-01T00:00:00Z' }));
   return { config, folder, locate, assignments: assignmentsOf(whole, folder, locate) };
 }
 
-function validated<T>(schema: ZodType<T>, data: unknown, locate: Locate): T {
+function validated<T>(schema: ZodType<T>, data: unknown, locate: SettingLocator): T {
   const parsed = schema.safeParse(data, { reportInput: true });
   if (parsed.success) return parsed.data;
   const { issues } = parsed.error;
@@ -54,7 +54,7 @@ function validated<T>(schema: ZodType<T>, data: unknown, locate: Locate): T {
   const issue = issues.find(({ code }) => code === 'unrecognized_keys') ?? issues[0];
   const place = issue?.path.join('.') ?? '';
   const what = issue === undefined ? 'the format is invalid' : sentenceOn(issue);
-  throw new BadGrading(locate(issue?.path ?? [], `${place === '' ? '' : `at "${place}": `}${what}.`));
+  throw new GradingError(locate(issue?.path ?? [], `${place === '' ? '' : `at "${place}": `}${what}.`));
 }
 
 /** Undoes what copying from a web page or a chat adds: no-break spaces, and a Markdown fence. */
@@ -100,7 +100,7 @@ function sentenceOn(issue: $ZodIssue): string {
   return issue.message;
 }
 
-/** Reads the course secret. Throws {@link BadGrading} if it is missing or too short. */
+/** Reads the course secret. Throws {@link GradingError} if it is missing or too short. */
 export function readSecret(
   secret: GradingConfig['secret'],
   folder: string,
@@ -113,7 +113,7 @@ export function readSecret(
   const text = (
     isFile ? readBytes(resolve(folder, secret.file)).toString('utf8') : (env[secret.env] ?? '')
   ).trim();
-  if (text === '') throw new BadGrading(`There is no course secret in ${where}.`);
+  if (text === '') throw new GradingError(`There is no course secret in ${where}.`);
   if (text.length >= MIN_SECRET_LENGTH) return text;
-  throw new BadGrading(`The course secret in ${where} is shorter than ${MIN_SECRET_LENGTH} characters.`);
+  throw new GradingError(`The course secret in ${where} is shorter than ${MIN_SECRET_LENGTH} characters.`);
 }

@@ -1,5 +1,5 @@
 import { searchesWithin, type LabInfo, type PartInfo, type TestInfo } from '@lockstep/test-harness/runner';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import type { LabConfig } from '../formats/schema.ts';
 
 /** The name of the part that holds a search's row in the results. */
@@ -28,11 +28,11 @@ export function isSearch(id: string): boolean {
   return id.split('/').length === 2 && id.endsWith(`/${SEARCH_PART}`);
 }
 
-/** Plans the search, if the configuration asks for one. Throws {@link BadGrading}. */
+/** Plans the search, if the configuration asks for one. Throws {@link GradingError}. */
 export function planSearch(lab: LabInfo, { search }: LabConfig): SearchPlan | undefined {
   if (search === undefined) return undefined;
   if ((lab.searched ?? []).length === 0)
-    throw new BadGrading(`${lab.title} has no random scenarios to search. Remove "search" for this lab.`);
+    throw new GradingError(`${lab.title} has no random scenarios to search. Remove "search" for this lab.`);
   const test: TestInfo = {
     id: searchOf(lab.id),
     title: 'a search finds no violation',
@@ -45,12 +45,14 @@ export function planSearch(lab: LabInfo, { search }: LabConfig): SearchPlan | un
   return { test, runs: search.runs };
 }
 
-/** Limits a search to what the graded parts demand. Throws {@link BadGrading} if nothing is left. */
+/** Limits a search to what the graded parts demand. Throws {@link GradingError} if nothing is left. */
 export function narrowSearch(search: SearchPlan, lab: LabInfo, graded: readonly TestInfo[]): SearchPlan {
   const ids = graded.map(({ id }) => id);
   const { searched = [] } = searchesWithin(lab, ids);
   if (searched.length === 0)
-    throw new BadGrading(`The search of ${lab.id} needs a later part than you grade here. Remove "search".`);
+    throw new GradingError(
+      `The search of ${lab.id} needs a later part than you grade here. Remove "search".`,
+    );
   return searched.length === lab.searched?.length
     ? search
     : { ...search, tests: searched.map(({ id }) => id) };

@@ -1,8 +1,8 @@
 /* A weighted catalogue has an assignment's final points, so the settings mustn't weigh them again. */
 import { lockstepVersion, partOfTest, sum, testsOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { BadGrading } from '../formats/bad-grading.ts';
-import { fitsPattern, lastFitting } from '../formats/patterns.ts';
+import { GradingError } from '../formats/grading-error.ts';
+import { matchesPattern, lastMatchingValue } from '../formats/patterns.ts';
 import type { LabConfig } from '../formats/schema.ts';
 import type { Catalogue } from '../formats/terms.ts';
 
@@ -23,7 +23,7 @@ const TOLERANCE = 0.002;
 
 /**
  * Returns weights that give the recorded points again. The totals stay, so that the other tests still share a dropped
- * test's points. Throws {@link BadGrading} if the settings no longer fit the recorded points.
+ * test's points. Throws {@link GradingError} if the settings no longer fit the recorded points.
  */
 export function withoutReweighing(
   { lab, whole, config }: Weights,
@@ -50,13 +50,14 @@ export function withoutReweighing(
   const total = sum(Object.values(tests)) + weighted.hiddenPoints;
   const fitsWeight = config.weight === undefined || isClose(config.weight, total);
   if (!fitsWeight || !fits(ofParts, config.weight !== undefined) || !fitsPoints(config, tests))
-    throw new BadGrading(
+    throw new GradingError(
       `${lab.title}: only the final points of ${catalogue.version} are recorded, so "weight", "parts" and "points" ` +
         `can't change. Undo the change, or add "testsFrom: ${lockstepVersion()}".`,
     );
 
   const finalParts = Object.entries(parts).map(([part, worth]) => [part, totalOf(part) || worth] as const);
-  const isApplied = (pattern: string): boolean => Object.keys(final).some((id) => fitsPattern(id, pattern));
+  const isApplied = (pattern: string): boolean =>
+    Object.keys(final).some((id) => matchesPattern(id, pattern));
   return {
     whole: {
       ...whole,
@@ -80,11 +81,13 @@ function hiddenPointsOf({ lab, whole, config }: Weights): Record<string, number>
   const { tests = ['*'], drop = [], points } = config;
   const known = new Set(testsOf(lab).map(({ id }) => id));
   const isAmong = (id: string, patterns: readonly string[]): boolean =>
-    patterns.some((one) => fitsPattern(id, one));
+    patterns.some((one) => matchesPattern(id, one));
   const hidden = testsOf(whole).filter(
     ({ id }) => !known.has(id) && isAmong(id, tests) && !isAmong(id, drop),
   );
-  return Object.fromEntries(hidden.map((test) => [test.id, lastFitting(test.id, points) ?? test.points]));
+  return Object.fromEntries(
+    hidden.map((test) => [test.id, lastMatchingValue(test.id, points) ?? test.points]),
+  );
 }
 
 function fitsPoints(
@@ -94,7 +97,7 @@ function fitsPoints(
   const ids = Object.keys(recorded);
   return [...new Set(ids.map(partOfTest))].every((part) => {
     const pairs = ids.flatMap((id): Pair[] => {
-      const setting = partOfTest(id) === part ? lastFitting(id, points) : undefined;
+      const setting = partOfTest(id) === part ? lastMatchingValue(id, points) : undefined;
       return setting === undefined ? [] : [[setting, recorded[id] ?? 0]];
     });
     return fits(pairs, weight !== undefined || part in parts);

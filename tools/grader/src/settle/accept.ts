@@ -1,7 +1,7 @@
 /* With `accept`, the teacher settles a doubt by giving students the points that they would get. */
 import type { Identity } from '../reconcile/match.ts';
 import type { Acceptance } from '../read/grading.ts';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import { digest } from '../formats/digest.ts';
 import type { Hold, HoldReason } from '../formats/holds.ts';
 import type { SubmissionResult } from '../formats/results.ts';
@@ -11,7 +11,7 @@ import { isPlainlyMissing } from './missing-work.ts';
 import { workOf } from './situation.ts';
 
 /** A submission or an absent student, with the name of their row. */
-export interface Named {
+export interface NamedIdentity {
   readonly name: string;
   readonly identity: Identity;
 }
@@ -29,12 +29,12 @@ const MARK_LENGTH = 8;
 const MARKED = new RegExp(`^(.+)/([0-9a-f]{${OLD_MARK_LENGTH},${MARK_LENGTH}})$`);
 
 /**
- * Returns the entries that apply to each row, by its name. Throws {@link BadGrading} for a name that fits several
+ * Returns the entries that apply to each row, by its name. Throws {@link GradingError} for a name that fits several
  * rows. A name that fits none accepts nothing: its student has left the class, or else their grade stays held.
  */
 export function acceptedReasons(
   accept: readonly Acceptance[],
-  rows: readonly Named[],
+  rows: readonly NamedIdentity[],
 ): (name: string) => readonly Accepted[] {
   const lines = accept.flatMap(({ reason, student }) => {
     if (reason === 'same-uploads') return [];
@@ -46,7 +46,7 @@ export function acceptedReasons(
 }
 
 /** A row's doubts after `accept`. */
-export interface Answered {
+export interface AnsweredDoubts {
   readonly open: readonly Hold[];
   readonly settled: readonly Hold[];
   /** What the row records as `accepted`. */
@@ -64,7 +64,7 @@ export function answerDoubts(
   entries: readonly Accepted[],
   row: SubmissionResult,
   earlier: SubmissionResult | undefined,
-): Answered {
+): AnsweredDoubts {
   const markOf = (reason: HoldReason): string | undefined => markOfDoubts(row, doubts, reason);
   const marks: Record<string, string> = {};
   for (const [reason, named] of Map.groupBy(
@@ -136,12 +136,12 @@ function fingerprint(row: SubmissionResult, doubts: readonly Hold[]): string {
   return digest(workOf(row), claims).slice(0, MARK_LENGTH);
 }
 
-function rowsMeant(student: string, rows: readonly Named[]): readonly Named[] {
+function rowsMeant(student: string, rows: readonly NamedIdentity[]): readonly NamedIdentity[] {
   const exact = rows.filter(({ name }) => name === student);
   const meant =
     exact.length > 0 ? exact : rows.filter(({ identity }) => identity.keys.has(plainKey(student)));
   if (meant.length > 1)
-    throw new BadGrading(
+    throw new GradingError(
       `"accept" names "${student}", which matches several students. ` +
         `Use one of ${meant.map(({ name }) => name).join(', ')}.`,
     );

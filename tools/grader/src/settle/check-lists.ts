@@ -1,5 +1,5 @@
-import { meantPerhaps, type Identity, type MatchedClass } from '../reconcile/match.ts';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { suggestStudents, type Identity, type MatchedClass } from '../reconcile/match.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import { anyPolicy } from '../reconcile/handed-in.ts';
 import { isException } from '../read/lists/class-lists.ts';
 import type { Grading } from '../read/grading.ts';
@@ -8,10 +8,10 @@ import { overrideTargets } from '../settings/plan.ts';
 import { plainKey } from '../formats/tables.ts';
 import { divideOverrides } from './members.ts';
 import { refuseExcess } from './override-worth.ts';
-import { parseExtension, parseMoment } from '../time/moments.ts';
+import { parseExtension, parseDateTime } from '../time/date-times.ts';
 
 /**
- * Checks the roster and the overrides before anything runs. Throws {@link BadGrading} for an override of an unknown
+ * Checks the roster and the overrides before anything runs. Throws {@link GradingError} for an override of an unknown
  * student or test or above its maximum, and for an unreadable time.
  *
  * @param hasUnknownOthers allows overrides for students who aren't part of this grading.
@@ -26,17 +26,17 @@ export function checkLists(
   for (const { student, target } of overrides) {
     const meant = identities.filter(({ keys }) => keys.has(plainKey(student)));
     if (meant.length === 0 && !hasUnknownOthers)
-      throw new BadGrading(
-        `An override is for "${student}", who is not in the class.${meantPerhaps(student, identities)} Correct or ` +
+      throw new GradingError(
+        `An override is for "${student}", who is not in the class.${suggestStudents(student, identities)} Correct or ` +
           `remove the line.${describeNames(identities)}`,
       );
     if (meant.length > 1)
-      throw new BadGrading(
+      throw new GradingError(
         `An override is for "${student}", which matches several students. ` +
           `Use one of their ids: ${idsOf(meant).join(', ')}.`,
       );
     if (!targets.includes(target))
-      throw new BadGrading(
+      throw new GradingError(
         `An override of ${student} is for "${target}", which is not a test or lab in this grading.` +
           ` Try ${nearestOf(target, targets).join(', ')} …`,
       );
@@ -50,10 +50,10 @@ export function checkLists(
     for (const time of [handedIn, isExtension ? undefined : extendedTo]) {
       if (
         time === undefined ||
-        parseMoment(time, late.zone, time === handedIn ? late.dueMs : undefined) !== undefined
+        parseDateTime(time, late.zone, time === handedIn ? late.dueMs : undefined) !== undefined
       )
         continue;
-      throw new BadGrading(
+      throw new GradingError(
         `The roster has "${time}" for ${id}${whyUnclear(time)}; ` +
           'write times as 2026-10-01 23:59:00, optionally with a time zone.',
       );
@@ -62,7 +62,7 @@ export function checkLists(
 }
 
 /**
- * Throws {@link BadGrading} if a typed list gives a time, an extension or a group to a student who is neither in the
+ * Throws {@link GradingError} if a typed list gives a time, an extension or a group to a student who is neither in the
  * class list nor among the submissions. The id is probably mistyped.
  */
 export function refuseUnknownStudents({ identities, absent }: MatchedClass): void {
@@ -76,13 +76,13 @@ export function refuseUnknownStudents({ identities, absent }: MatchedClass): voi
   );
   const namesakes = known.flatMap(({ entries }) => entries).filter(({ keys }) => keys.has(plainKey(line.id)));
   if (namesakes.length > 1)
-    throw new BadGrading(
+    throw new GradingError(
       `${line.place}: several students are called "${line.id}". Use one of their ids: ` +
         `${namesakes.map(({ id }) => id).join(', ')}.`,
     );
-  const suggestion = meantPerhaps(`${line.id} ${line.name ?? ''}`, known);
+  const suggestion = suggestStudents(`${line.id} ${line.name ?? ''}`, known);
   // Only the class list connects a student's several ids, so the work of a student who has left can't be recognized.
-  throw new BadGrading(
+  throw new GradingError(
     `${line.place}: "${line.id}" isn't in the class list, and no submission has that id. If it's mistyped, correct ` +
       `it. If the student has left the class, remove the line.${suggestion}`,
   );

@@ -6,7 +6,7 @@ import type { SubmissionResult } from '../formats/results.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import type { SettledWork } from '../formats/settled-work.ts';
 import type { LatePolicy } from '../time/late.ts';
-import { formatTime } from '../time/moments.ts';
+import { formatTime } from '../time/date-times.ts';
 import { earnedIn } from './settled-work.ts';
 import { workOf } from './situation.ts';
 
@@ -45,7 +45,7 @@ function hasSameUpload(row: SubmissionResult, earlier: SubmissionResult): boolea
 }
 
 /** No two time zones are further apart. */
-const MOST_SHIFT_MS = 26 * 3_600_000;
+const MAX_SHIFT_MS = 26 * 3_600_000;
 
 /**
  * Returns how far another time zone has moved a platform's times since the last grading. A zone moves all times
@@ -55,7 +55,7 @@ const MOST_SHIFT_MS = 26 * 3_600_000;
  */
 export function shiftOf(moves: readonly number[]): number {
   const [least = 0, next] = moves.toSorted((a, b) => a - b);
-  return least === next && Math.abs(least) <= MOST_SHIFT_MS ? least : 0;
+  return least === next && Math.abs(least) <= MAX_SHIFT_MS ? least : 0;
 }
 
 /** Holds a newer upload that earns nothing, if that would take away the points of the settled work. */

@@ -32,7 +32,7 @@ export interface HeldGrade {
 }
 
 /** With more students than this, the line under `accept` may say `all`. */
-const MOST_NAMES = 8;
+const MAX_NAMES = 8;
 
 /** The answer to these doubts is a policy for the class. For any other, `all` would hide the next student's trouble. */
 const CLASS_WIDE: readonly HoldReason[] = ['no-time', 'unknown-extensions', 'unfair-test'];
@@ -98,7 +98,7 @@ function acceptLine(
     offered.map(({ row, mark }) => (mark === undefined ? row.name : `${row.name}/${mark}`)),
   );
   const isForAll = CLASS_WIDE.includes(reason) && isWhole && offered.length === doubts.length;
-  if (isForAll && names.size > MOST_NAMES) return `${reason}: all`;
+  if (isForAll && names.size > MAX_NAMES) return `${reason}: all`;
   const accepted = submissions
     .flatMap((row): SubmissionResult[] => row.members ?? [row])
     .filter(

@@ -2,7 +2,7 @@
 import { shortPoints } from '@lockstep/runs';
 import type { Identity } from '../reconcile/match.ts';
 import type { Person } from '../formats/submission.ts';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import type { Override } from '../read/lists/overrides.ts';
 import { plainKey } from '../formats/tables.ts';
 import type { Results, SubmissionResult } from '../formats/results.ts';
@@ -18,7 +18,7 @@ export interface GroupOverrides {
 
 /**
  * Divides a submission's overrides. A line that names a member applies to the group, unless its scope is `student` or
- * another line gives other points. Throws {@link BadGrading} if two lines contradict each other.
+ * another line gives other points. Throws {@link GradingError} if two lines contradict each other.
  */
 export function divideOverrides(identity: Identity, overrides: readonly Override[]): GroupOverrides {
   const rivalOf = ({ target, points }: Override, among: readonly Override[]): Override | undefined =>
@@ -39,7 +39,7 @@ export function divideOverrides(identity: Identity, overrides: readonly Override
     for (const override of list) {
       const other = rivalOf(override, list);
       if (other !== undefined)
-        throw new BadGrading(
+        throw new GradingError(
           `The overrides of ${override.target} for "${override.student}" and "${other.student}" are for the same ` +
             'submission. Keep one.',
         );

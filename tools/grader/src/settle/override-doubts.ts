@@ -8,10 +8,10 @@ import { hold, isAboutOwner, type Hold } from '../formats/holds.ts';
 import type { LabResult } from '../formats/results.ts';
 import { memberNamed } from './members.ts';
 import { isManual, worthOf } from './override-worth.ts';
-import { isOutdated, isUnchanged, type Standing } from './situation.ts';
+import { isOutdated, isUnchanged, type OverrideState } from './situation.ts';
 
 /** Finds the overrides of a lab or of the total whose work has changed, or earns other points, as after an award. */
-export function outdatedOverrides(standings: readonly Standing[]): Hold[] {
+export function outdatedOverrides(standings: readonly OverrideState[]): Hold[] {
   return standings.filter(isOutdated).map(({ target, scored, given, now }) => {
     const amounts = [
       scored.points,
@@ -32,7 +32,7 @@ export function outdatedOverrides(standings: readonly Standing[]): Hold[] {
 }
 
 /** Returns the doubts that remain beside an override of the total, and tells the teacher why they do. */
-export function unansweredBy(total: Standing, doubts: readonly Hold[]): Hold[] {
+export function unansweredBy(total: OverrideState, doubts: readonly Hold[]): Hold[] {
   const remaining = isUnchanged(total) ? doubts.filter(({ reason }) => isAboutOwner(reason)) : doubts;
   return remaining.map((doubt) => {
     const why = isAboutOwner(doubt.reason)
@@ -56,7 +56,7 @@ export function unscopedOverrides(identity: Identity, shared: readonly Override[
 }
 
 /** Finds the overrides of tests that this submission doesn't have, or in which it can't earn that much. */
-export function misfitOverrides(
+export function inapplicableOverrides(
   overrides: readonly Override[],
   labs: readonly LabResult[],
   plans: readonly LabPlan[],

@@ -1,12 +1,12 @@
 /* An override is a number of points, so its meaning depends on the maximum that it was written for. */
 import { roundPoints, shortPoints, sum, testsOf } from '@lockstep/runs';
 import { rowsOfStudent } from '../formats/row-names.ts';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import type { Grading } from '../read/grading.ts';
 import type { Override } from '../read/lists/overrides.ts';
 import { maximumOf, overrideTargets, type LabPlan } from '../settings/plan.ts';
 import type { ManualResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
-import { isAtStake, supersededNote } from '../score/remedies.ts';
+import { affectsScore, supersededNote } from '../score/remedies.ts';
 
 /**
  * Returns the maximum points of a test, an item, a lab or the total. Overrides are measured against this maximum, even
@@ -43,7 +43,7 @@ export function isSuperseded(
   row: SubmissionResult,
   plans: readonly LabPlan[],
 ): boolean {
-  if (plans.every((plan) => isAtStake(plan, target))) return false;
+  if (plans.every((plan) => affectsScore(plan, target))) return false;
   return isDropped(plans, target) || shortPoints(points) <= shortPoints(scoreIn(row, target)?.points ?? 0);
 }
 
@@ -52,20 +52,20 @@ function isDropped(plans: readonly LabPlan[], test: string): boolean {
 }
 
 /**
- * Throws {@link BadGrading} for an override above its maximum, unless it's marked as a bonus. A test's maximum depends
+ * Throws {@link GradingError} for an override above its maximum, unless it's marked as a bonus. A test's maximum depends
  * on the submission's language, so before the grading we know only that it's at most the lab's.
  */
 export function refuseExcess(override: Override, plans: readonly LabPlan[]): void {
   const { student, target, points, outOf, isBonus } = override;
   const most = outOf ?? worthOf(plans, isManual(plans, target) ? target : target.replace(/\/.*/, ''));
   if (isBonus === true || isDropped(plans, target) || shortPoints(points) <= shortPoints(most)) return;
-  throw new BadGrading(
+  throw new GradingError(
     `The override of ${target} gives ${student} ${shortPoints(points)} points, but the maximum is ` +
       `${shortPoints(outOf ?? worthOf(plans, target))}. Correct it, or write "yes" in a column "bonus".`,
   );
 }
 
-/** Throws {@link BadGrading} if the earlier results applied an override, and its target's maximum has changed since. */
+/** Throws {@link GradingError} if the earlier results applied an override, and its target's maximum has changed since. */
 export function refuseShiftedOverrides(before: Results, { overrides, plans }: Grading): void {
   const targets = overrideTargets(plans).filter((target) => !isDropped(plans, target));
   const shifted = overrides.flatMap((override) => {
@@ -81,7 +81,7 @@ export function refuseShiftedOverrides(before: Results, { overrides, plans }: Gr
     return `${student}, ${target}: "${points} of ${shortPoints(scoreIn(row, target)?.possible ?? then)}"`;
   });
   if (shifted.length > 0)
-    throw new BadGrading(
+    throw new GradingError(
       'Some overrides were written for a maximum that has changed, so nothing was graded. Add a maximum to their ' +
         `points, and they will be scaled. To keep each student's share, write: ${shifted.join('; ')}`,
     );

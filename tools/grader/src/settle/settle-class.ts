@@ -2,27 +2,27 @@ import { listDigests } from '../reconcile/list-digests.ts';
 import { readExportNames } from '../platforms/export-names.ts';
 import { acceptedReasons } from './accept.ts';
 import type { SubmissionResult } from '../formats/results.ts';
-import { listedBefore, recordUpload, type Listed } from '../reconcile/listed-upload.ts';
+import { listedBefore, recordUpload, type ListedUploadTimes } from '../reconcile/listed-upload.ts';
 import { keysOfRow } from '../formats/row-names.ts';
-import { parseExtension } from '../time/moments.ts';
+import { parseExtension } from '../time/date-times.ts';
 import { hasCode, hasReportedTime, shiftOf } from './download-doubts.ts';
 import { workOf } from './situation.ts';
 import { anyPolicy, handedInMs } from '../reconcile/handed-in.ts';
 import { settle } from './settle.ts';
-import type { HandedIn } from './settlement.ts';
+import type { SubmissionMetadata } from './settlement.ts';
 import { downloadedByMs } from '../read/download/download-time.ts';
 import { evidenceInColumn } from '../reconcile/evidence.ts';
 import { describeGrading } from '../score/describe-grading.ts';
 import { meansWork } from '../reconcile/column-lab.ts';
 import { Repository } from '../platforms/git/repository.ts';
-import { othersOf, type Absent, type Identity, type MatchedClass } from '../reconcile/match.ts';
+import { othersOf, type AbsentStudent, type Identity, type MatchedClass } from '../reconcile/match.ts';
 import type { Submission } from '../formats/submission.ts';
 import type { Grading } from '../read/grading.ts';
-import { nothing } from '../score/unscored.ts';
+import { missingResult } from '../score/unscored.ts';
 import type { GradeOptions } from '../score/grade-options.ts';
 
 /** What holds for the whole grading. */
-type Occasion = Pick<HandedIn, 'nowMs' | 'isClass'>;
+type Occasion = Pick<SubmissionMetadata, 'nowMs' | 'isClass'>;
 
 /** Turns the scores of a class's students into their rows. */
 export class ClassSettler {
@@ -30,9 +30,9 @@ export class ClassSettler {
   readonly #grading: Grading;
   readonly #earlier: readonly SubmissionResult[];
   readonly #acceptedFor: ReturnType<typeof acceptedReasons>;
-  readonly #ofClass: Occasion & Pick<HandedIn, 'hasLateMarks' | 'downloadedMs' | 'shiftMs'>;
+  readonly #ofClass: Occasion & Pick<SubmissionMetadata, 'hasLateMarks' | 'downloadedMs' | 'shiftMs'>;
 
-  /** @throws `BadGrading` if a name under `accept` fits several students. */
+  /** @throws `GradingError` if a name under `accept` fits several students. */
   constructor(everybody: MatchedClass, grading: Grading, { earlier = [] }: GradeOptions, occasion: Occasion) {
     this.#everybody = everybody;
     this.#grading = grading;
@@ -82,11 +82,11 @@ export class ClassSettler {
     });
   }
 
-  absent(student: Absent): SubmissionResult {
+  absent(student: AbsentStudent): SubmissionResult {
     const isOurs = (title: string): boolean => meansWork(title, describeGrading(this.#grading));
     const evidence = student.evidence ?? evidenceInColumn(student.identity.entries, isOurs);
     const absent = { ...student, ...(evidence && { evidence }) };
-    const result = nothing(absent, this.#grading, this.#everybody.doubt, this.#ofClass.nowMs);
+    const result = missingResult(absent, this.#grading, this.#everybody.doubt, this.#ofClass.nowMs);
     // A student who handed in a file that we can't read isn't absent.
     const isAbsent = result.labs.every(({ status }) => status !== 'refused');
     return this.#settle(result, student.identity, isAbsent ? { isAbsent } : {});
@@ -95,7 +95,7 @@ export class ClassSettler {
   #settle(
     result: SubmissionResult,
     identity: Identity,
-    handin: Omit<HandedIn, keyof Occasion>,
+    handin: Omit<SubmissionMetadata, keyof Occasion>,
   ): SubmissionResult {
     const earlier = this.#earlierRow(result.name, identity);
     const context = {
@@ -109,7 +109,7 @@ export class ClassSettler {
     return withDigests(withOwnLines(row, identity), this.#grading);
   }
 
-  #listed(submission: Submission, identity: Identity): Listed | undefined {
+  #listed(submission: Submission, identity: Identity): ListedUploadTimes | undefined {
     const timeMs = handedInMs(identity, submission, this.#grading);
     if (timeMs === undefined) return undefined;
     const policy = anyPolicy(this.#grading);

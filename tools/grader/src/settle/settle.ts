@@ -11,7 +11,7 @@ import { spendDays } from '../time/term-needs.ts';
 import { inPoints, isSuperseded } from './override-worth.ts';
 import { unscopedOverrides } from './override-doubts.ts';
 import { noteOnRemedy, supersededNote } from '../score/remedies.ts';
-import { Settlement, type HandedIn } from './settlement.ts';
+import { Settlement, type SubmissionMetadata } from './settlement.ts';
 
 /**
  * Adjusts the suite's points in this order: test overrides, deductions, the ceiling, the points that a person gives,
@@ -20,7 +20,7 @@ import { Settlement, type HandedIn } from './settlement.ts';
 export function settle(
   result: SubmissionResult,
   identity: Identity,
-  handin: HandedIn,
+  handin: SubmissionMetadata,
   grading: Grading,
 ): SubmissionResult {
   const given = overridesOf(identity, grading).map((override) => inPoints(override, result, grading.plans));

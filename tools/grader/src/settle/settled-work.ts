@@ -3,7 +3,7 @@ import { byName, roundPoints } from '@lockstep/runs';
 import type { LabResult, Results, SubmissionResult } from '../formats/results.ts';
 import type { SettledWork } from '../formats/settled-work.ts';
 import { isSamePerson, studentsOf } from '../read/lists/term-days.ts';
-import { needsOf } from '../time/term-needs.ts';
+import { lateDayNeedsOf } from '../time/term-needs.ts';
 import { manualPointsOf } from './manual-points.ts';
 
 /** Returns the last settled work of a row's students, or else the best work that was graded. */
@@ -54,7 +54,7 @@ function withoutDetails(whole: SubmissionResult): SubmissionResult {
 function workIn(row: SubmissionResult): SettledWork | undefined {
   if (row.labs.every(({ hash, status }) => hash === undefined && status !== 'refused')) return undefined;
   const { handedInAt, points, status } = row;
-  const needs = [...needsOf(row)];
+  const needs = [...lateDayNeedsOf(row)];
   const labs = row.labs.map((lab) => ({
     lab: lab.lab,
     ...(lab.hash !== undefined && { hash: lab.hash }),

@@ -22,21 +22,21 @@ import {
 import { deductionsOf } from '../score/deductions.ts';
 import { hasScore } from '../score/has-score.ts';
 import { doubtsOnManualPoints, withManualPoints } from './manual-points.ts';
-import { needOf, spendDays, type Need } from '../time/term-needs.ts';
+import { lateDayNeedOf, spendDays, type LateDayNeed } from '../time/term-needs.ts';
 import { keysOfRow } from '../formats/row-names.ts';
 import { isManual, worthOf } from './override-worth.ts';
-import { misfitOverrides, outdatedOverrides, unansweredBy } from './override-doubts.ts';
+import { inapplicableOverrides, outdatedOverrides, unansweredBy } from './override-doubts.ts';
 import { doubtOnDownload, doubtOnEarlyDownload, doubtsOnBrokenUpload, hasCode } from './download-doubts.ts';
 import { settledWorkOf, withSettledWork, workPutBack } from './settled-work.ts';
 import { withMissing } from './missing-work.ts';
 import { doubtsOnDeadline } from '../reconcile/deadline-doubts.ts';
 import { hasUnknownSection } from '../read/lists/sections.ts';
 import { doubtsOnTime } from '../reconcile/time-doubts.ts';
-import { situationsOf, standingsOf, type Standing } from './situation.ts';
+import { overrideSnapshotsOf, overrideStatesOf, type OverrideState } from './situation.ts';
 import { doubtOnOthers, isMoot, isOverridden } from './work-doubts.ts';
 
 /** What we know about a submission besides its code. */
-export interface HandedIn extends Pick<
+export interface SubmissionMetadata extends Pick<
   Submission,
   | 'holds'
   | 'handedInAt'
@@ -89,9 +89,9 @@ interface Share {
 /** Settles one row: a student's, a group's, or that of one of its members. */
 export class Settlement {
   /** Where the term's late days would save points. */
-  readonly needs: Need[] = [];
+  readonly needs: LateDayNeed[] = [];
   readonly #identity: Identity;
-  readonly #handin: HandedIn;
+  readonly #handin: SubmissionMetadata;
   readonly #grading: Grading;
   readonly #share: Share;
   /** The submission time in ms since 1970, if known. */
@@ -100,7 +100,7 @@ export class Settlement {
   /** The term's late days that each due date uses. */
   readonly #covered = new Map<number, number>();
 
-  constructor(identity: Identity, handin: HandedIn, grading: Grading, share: Share) {
+  constructor(identity: Identity, handin: SubmissionMetadata, grading: Grading, share: Share) {
     this.#identity = identity;
     this.#handin = handin;
     this.#grading = grading;
@@ -111,10 +111,10 @@ export class Settlement {
   settle(result: SubmissionResult, remarks: readonly string[]): SubmissionResult {
     const scored = this.#score(result);
     const targets = this.#share.overrides.map(({ target }) => target);
-    const standings = standingsOf(targets, scored, this.#earlier, this.#grading);
+    const standings = overrideStatesOf(targets, scored, this.#earlier, this.#grading);
     const doubts = this.#doubts(scored, result, standings);
     const { open, settled, marks } = answerDoubts(doubts, this.#handin.accepted ?? [], scored, this.#earlier);
-    const givenFor = situationsOf(standings, this.#earlier);
+    const givenFor = overrideSnapshotsOf(standings, this.#earlier);
     const { routineNotes = [] } = this.#handin;
     const notes = [
       ...new Set([
@@ -173,7 +173,7 @@ export class Settlement {
   }
 
   /** Lists the doubts that could change the row's points, unless an override answers them. */
-  #doubts(row: SubmissionResult, result: SubmissionResult, standings: readonly Standing[]): Hold[] {
+  #doubts(row: SubmissionResult, result: SubmissionResult, standings: readonly OverrideState[]): Hold[] {
     const hasPoints = row.labs.some(({ points }) => points > 0);
     const { isAbsent = false, isClass, nowMs } = this.#handin;
     const total = standings.find(({ target }) => target === 'total');
@@ -197,7 +197,7 @@ export class Settlement {
       ...(platformDeducts ? [] : ofTime),
       ...this.#doubtOnSection(row),
       ...this.#doubtOnTermDays(),
-      ...misfitOverrides(this.#share.overrides, row.labs, this.#grading.plans),
+      ...inapplicableOverrides(this.#share.overrides, row.labs, this.#grading.plans),
     ];
     return [
       ...(total === undefined ? ofWork : unansweredBy(total, ofWork)),
@@ -349,7 +349,7 @@ export class Settlement {
   #reviewed(
     lab: LabResult,
     result: SubmissionResult,
-    standings: readonly Standing[],
+    standings: readonly OverrideState[],
     accepted: readonly Hold[],
   ): LabResult {
     const { needsReview, ...rest } = lab;
@@ -366,7 +366,7 @@ export class Settlement {
     for (const lab of labs.filter(({ points }) => points > 0)) {
       const policy = this.#policyOf(lab) ?? this.#grading.late;
       const late = this.#latenessBy(policy);
-      if (policy && late) this.needs.push(...needOf(late, policy, this.#grading.termDays?.unit));
+      if (policy && late) this.needs.push(...lateDayNeedOf(late, policy, this.#grading.termDays?.unit));
     }
     for (const [due, days] of spendDays(this.needs, this.#share.termDays))
       this.#covered.set(Date.parse(due), days);

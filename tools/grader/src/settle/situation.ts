@@ -11,7 +11,7 @@ type Situation = NonNullable<SubmissionResult['givenFor']>[string];
 type Scored = Pick<SubmissionResult, 'points' | 'possible' | 'override'>;
 
 /** An override of a lab or of the total, with the situation in which it was given and today's. */
-export interface Standing {
+export interface OverrideState {
   /** A lab's id, or `total`. */
   readonly target: string;
   readonly scored: Scored;
@@ -29,12 +29,12 @@ export function workOf({ exportName, labs }: Pick<SubmissionResult, 'exportName'
  *
  * @param earlier the student's row in the last grading.
  */
-export function standingsOf(
+export function overrideStatesOf(
   targets: readonly string[],
   row: SubmissionResult,
   earlier: SubmissionResult | undefined,
   grading: Grading,
-): Standing[] {
+): OverrideState[] {
   return targets.flatMap((target) => {
     const [scored, before] = [scoredIn(row, target), earlier && scoredIn(earlier, target)];
     if (scored?.override === undefined) return [];
@@ -57,8 +57,8 @@ export function standingsOf(
 }
 
 /** Returns what a row records. It remembers a removed override, because an old copy of the list may bring it back. */
-export function situationsOf(
-  standings: readonly Standing[],
+export function overrideSnapshotsOf(
+  standings: readonly OverrideState[],
   earlier: SubmissionResult | undefined,
 ): Record<string, Situation> {
   const situations: Record<string, Situation> = {};
@@ -72,22 +72,22 @@ export function situationsOf(
 }
 
 /** True if nothing that decides the points has changed since the override was given. */
-export function isUnchanged(standing: Standing): boolean {
+export function isUnchanged(standing: OverrideState): boolean {
   return isVerdict(standing) || (hasSameEarnings(standing) && standing.given.terms === standing.now.terms);
 }
 
 /** True if the work or its points have changed, so that the teacher might choose another number today. */
-export function isOutdated(standing: Standing): boolean {
+export function isOutdated(standing: OverrideState): boolean {
   const hasEffect = percentGiven(standing.scored) !== standing.now.earnedPercent;
   return hasEffect && !hasSameEarnings(standing) && !isVerdict(standing);
 }
 
-function hasSameEarnings({ given, now }: Standing): boolean {
+function hasSameEarnings({ given, now }: OverrideState): boolean {
   return given.work === now.work && given.earnedPercent === now.earnedPercent;
 }
 
 /** Full points, and a 0 for work that earned points, are a verdict on that work. No award or penalty changes it. */
-function isVerdict({ scored, given, now }: Standing): boolean {
+function isVerdict({ scored, given, now }: OverrideState): boolean {
   const isSanction = scored.points === 0 && given.earnedPercent > 0;
   const isFull = percentGiven(scored) >= Math.max(100, now.earnedPercent);
   return given.work === now.work && (isSanction || isFull);

@@ -2,13 +2,13 @@
 import { show } from '@lockstep/test-harness/load';
 import { aboutUploads, hold, isAboutOwner, isAcceptable, type Hold } from '../formats/holds.ts';
 import type { LabResult, SubmissionResult } from '../formats/results.ts';
-import { isUnchanged, type Standing } from './situation.ts';
+import { isUnchanged, type OverrideState } from './situation.ts';
 
 /** An override of the lab settles a doubt about its work. An override of one test says nothing about the others. */
 export function isOverridden(
   { reason, lab: id }: Hold,
   { labs }: SubmissionResult,
-  standings: readonly Standing[],
+  standings: readonly OverrideState[],
 ): boolean {
   const concerned = labs.filter(({ lab }) => lab === (id ?? lab));
   const isAboutWork =

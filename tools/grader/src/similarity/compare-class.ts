@@ -2,9 +2,9 @@ import { sum } from '@lockstep/runs';
 import { findInRoster, type Roster } from '../read/lists/roster.ts';
 import { isSameRow } from '../formats/merge-rows.ts';
 import type { Coverage, Results, SubmissionResult } from '../formats/results.ts';
-import { findMatches, LEAST_FINGERPRINTS, MATCH_SHARE, type Match, type Prints } from './matches.ts';
+import { findMatches, MIN_FINGERPRINTS, MATCH_SHARE, type Match, type Fingerprints } from './matches.ts';
 import { passagesOf } from './passages.ts';
-import { groupsOf, Rings } from './rings.ts';
+import { groupsOf, DisjointSets } from './rings.ts';
 import type { Baseline, KnownCode, Similarity, SimilarPair } from './similarity.ts';
 import { keyOf, type StoredCode } from './stored-code.ts';
 import type { Files } from './tokens.ts';
@@ -115,7 +115,7 @@ function identicalFiles(
   known: readonly Work[],
   matches: readonly Match[],
 ): Match[] {
-  const [rings, listed] = [new Rings<number>(), new Rings<string>()];
+  const [rings, listed] = [new DisjointSets<number>(), new DisjointSets<string>()];
   for (const { student, other, isKnown } of matches)
     rings.join(student, isKnown ? students.length + other : other);
   const owners = new Map<string, number[]>();
@@ -147,10 +147,10 @@ function coverageOf(
   lab: string,
   students: readonly Student[],
   known: readonly (Work & KnownCode)[],
-  uncommon: readonly Prints[],
+  uncommon: readonly Fingerprints[],
   handedIn: ClassCode['handedIn'] = [],
 ): Coverage {
-  const isLong = ({ prints }: Work): boolean => prints.length >= LEAST_FINGERPRINTS;
+  const isLong = ({ prints }: Work): boolean => prints.length >= MIN_FINGERPRINTS;
   const long = students.filter(isLong);
   const hasPeer = (one: Student): boolean =>
     long.some((other) => other.isGo === one.isGo && !areTeammates(one, other));
@@ -162,7 +162,7 @@ function coverageOf(
     if (!hasPeer(one)) return 'alone';
     const common = commonOf(one, i);
     const couldHide =
-      common >= MATCH_SHARE * one.prints.length || one.prints.length - common < LEAST_FINGERPRINTS;
+      common >= MATCH_SHARE * one.prints.length || one.prints.length - common < MIN_FINGERPRINTS;
     return couldHide ? 'common' : undefined;
   };
   const reasons = students.map(reasonOf);

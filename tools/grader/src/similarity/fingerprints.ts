@@ -40,17 +40,17 @@ export function fingerprintsOf(files: readonly ScannedFile[], window = WINDOW): 
 }
 
 /** A file's distinct fingerprints. */
-export interface FilePrints {
+export interface FileFingerprints {
   readonly all: Uint32Array;
   /** The parser gave up, so there are none. */
   readonly isUnread: boolean;
 }
 
 /** The stages of our solution share files, and so do the submissions of a class. */
-const parsed = new Map<string, FilePrints>();
+const parsed = new Map<string, FileFingerprints>();
 
 /** Returns a file's fingerprints. Equal files are parsed once. */
-export function printsOfFile(path: string, text: string, window: number = WINDOW): FilePrints {
+export function fingerprintsOfFile(path: string, text: string, window: number = WINDOW): FileFingerprints {
   const key = `${window} ${path} ${createHash('sha256').update(text).digest('hex')}`;
   return parsed.getOrInsertComputed(key, () => {
     const files = scan(new Map([[path, text]]));
@@ -61,5 +61,5 @@ export function printsOfFile(path: string, text: string, window: number = WINDOW
 
 /** Returns every fingerprint that this code can have, whatever a student writes around it. */
 export function allFingerprintsOf(files: Files): Set<number> {
-  return new Set([...files].flatMap(([path, text]) => [...printsOfFile(path, text, 1).all]));
+  return new Set([...files].flatMap(([path, text]) => [...fingerprintsOfFile(path, text, 1).all]));
 }

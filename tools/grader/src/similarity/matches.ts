@@ -1,9 +1,9 @@
-import { Rings } from './rings.ts';
+import { DisjointSets } from './rings.ts';
 
 /** Two pieces of work match if they share this much of the smaller one. So added code can't hide a copy. */
 export const MATCH_SHARE = 0.3;
 /** Short pieces of code look alike by chance. This many fingerprints are about thirty lines. */
-export const LEAST_FINGERPRINTS = 60;
+export const MIN_FINGERPRINTS = 60;
 /** Code is common if more than this share of the class has it, and more than this many students. */
 const COMMON = { share: 0.3, students: 10 };
 
@@ -23,19 +23,19 @@ export interface Match {
 export interface Matches {
   readonly matches: readonly Match[];
   /** Each student's fingerprints that count between classmates. */
-  readonly uncommon: readonly Prints[];
+  readonly uncommon: readonly Fingerprints[];
 }
 
 /** The distinct fingerprints of a piece of work. */
-export type Prints = Uint32Array;
+export type Fingerprints = Uint32Array;
 
 /**
  * Compares each student with the known code and with their classmates. Returns each student's closest known code, and
  * the closest pairs that connect each ring. So a ring has about as many matches as members.
  */
 export function findMatches(
-  students: readonly Prints[],
-  known: readonly Prints[],
+  students: readonly Fingerprints[],
+  known: readonly Fingerprints[],
   areTeammates: (one: number, other: number) => boolean,
 ): Matches {
   // Common code counts here: if half of the class copies our solution, those are still copies.
@@ -48,7 +48,7 @@ export function findMatches(
       .matchesOf(prints, student, false)
       .filter(({ other }) => other > student && !areTeammates(student, other)),
   );
-  const rings = new Rings<number>();
+  const rings = new DisjointSets<number>();
   const matches = [...sources, ...pairs]
     .sort((a, b) => b.share - a.share)
     .filter(
@@ -59,7 +59,7 @@ export function findMatches(
 }
 
 /** Work that consists mostly of widely shared code may be part of a ring. It stays whole, and makes no code common. */
-function withoutCommon(students: readonly Prints[]): Prints[] {
+function withoutCommon(students: readonly Fingerprints[]): Fingerprints[] {
   const widespread = commonIn(students);
   const others = new Set(
     students.filter((prints) => 2 * prints.filter((hash) => widespread.has(hash)).length <= prints.length),
@@ -68,7 +68,7 @@ function withoutCommon(students: readonly Prints[]): Prints[] {
   return students.map((prints) => (others.has(prints) ? prints.filter((hash) => !common.has(hash)) : prints));
 }
 
-function commonIn(students: readonly Prints[]): Set<number> {
+function commonIn(students: readonly Fingerprints[]): Set<number> {
   const counts = new Map<number, number>();
   for (const prints of students) for (const hash of prints) counts.set(hash, (counts.get(hash) ?? 0) + 1);
   const most = Math.max(COMMON.students, COMMON.share * students.length);
@@ -77,10 +77,10 @@ function commonIn(students: readonly Prints[]): Set<number> {
 
 /** Finds work by its fingerprints, so that the time depends on what is shared and not on the number of pairs. */
 class Index {
-  readonly #works: readonly Prints[];
+  readonly #works: readonly Fingerprints[];
   readonly #owners = new Map<number, number[]>();
 
-  constructor(works: readonly Prints[]) {
+  constructor(works: readonly Fingerprints[]) {
     this.#works = works;
     for (const [work, prints] of works.entries()) {
       for (const hash of prints) this.#owners.getOrInsert(hash, []).push(work);
@@ -88,7 +88,7 @@ class Index {
   }
 
   /** Returns the matches of a student's work, closest first. */
-  matchesOf(prints: Prints, student: number, isKnown: boolean): Match[] {
+  matchesOf(prints: Fingerprints, student: number, isKnown: boolean): Match[] {
     const shared = this.#works.map(() => 0);
     for (const hash of prints)
       for (const work of this.#owners.get(hash) ?? []) shared[work] = (shared[work] ?? 0) + 1;
@@ -98,9 +98,7 @@ class Index {
     return shared
       .flatMap((count, other) => {
         const share = count / Math.min(prints.length, this.#works[other]?.length ?? 0);
-        return count >= LEAST_FINGERPRINTS && share >= MATCH_SHARE
-          ? [{ student, other, isKnown, share }]
-          : [];
+        return count >= MIN_FINGERPRINTS && share >= MATCH_SHARE ? [{ student, other, isKnown, share }] : [];
       })
       .sort((a, b) => closeness(b) - closeness(a));
   }

@@ -1,7 +1,7 @@
 import type { SimilarPair } from './similarity.ts';
 
 /** Disjoint sets. */
-export class Rings<T> {
+export class DisjointSets<T> {
   readonly #rings = new Map<T, T[]>();
 
   /** Returns the members of a set. The members of one set get the same array. */
@@ -21,7 +21,7 @@ export class Rings<T> {
 
 /** Sorts pairs into groups that are connected by matches, or that have one file in common. Keeps their order. */
 export function groupsOf<T extends Omit<SimilarPair, 'passages'>>(pairs: readonly T[]): [T, ...T[]][] {
-  const rings = new Rings<string>();
+  const rings = new DisjointSets<string>();
   const keyOf = ({ lab, file }: T, name: string, isKnown = false): string =>
     JSON.stringify([lab, file, name, isKnown]);
   for (const pair of pairs) rings.join(keyOf(pair, pair.submission), keyOf(pair, pair.other, pair.isKnown));

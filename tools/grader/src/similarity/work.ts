@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 import { plainCode } from '../read/download/plain-code.ts';
-import { allFingerprintsOf, printsOfFile } from './fingerprints.ts';
+import { allFingerprintsOf, fingerprintsOfFile } from './fingerprints.ts';
 import SKELETON from './go-skeleton.json' with { type: 'json' };
-import { LEAST_FINGERPRINTS, type Prints } from './matches.ts';
+import { MIN_FINGERPRINTS, type Fingerprints } from './matches.ts';
 import type { Files } from './tokens.ts';
 
 /** What the comparison keeps of a solution. */
 export interface Work {
   /** The fingerprints, without those of given code. */
-  readonly prints: Prints;
+  readonly prints: Fingerprints;
   /** The number of fingerprints, with those of given code. */
   readonly size: number;
   readonly isGo: boolean;
@@ -34,18 +34,18 @@ export class GivenCode {
 
   /** Returns the part of a solution that its author wrote. */
   subtractFrom(files: Files): Work {
-    const own = (all: Iterable<number>): Prints =>
+    const own = (all: Iterable<number>): Fingerprints =>
       Uint32Array.from(all).filter((hash) => !this.prints.has(hash));
     const scanned = [...files].map(([path, text]) => ({
       path,
-      ...printsOfFile(path, text),
+      ...fingerprintsOfFile(path, text),
       digest: digestOf(text),
     }));
     const all = new Set(scanned.flatMap((file) => [...file.all]));
     const [prints, isPartial] = [own(all), scanned.some(({ isUnread }) => isUnread)];
     const written = scanned.filter(({ digest }) => !this.#digests.has(digest));
     const isGiven = written.length === 0 || (all.size > 0 && prints.length === 0 && !isPartial);
-    const long = written.filter((file) => file.isUnread || own(file.all).length >= LEAST_FINGERPRINTS);
+    const long = written.filter((file) => file.isUnread || own(file.all).length >= MIN_FINGERPRINTS);
     const whole = digestOf(
       written
         .map(({ digest }) => digest)

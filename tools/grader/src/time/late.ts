@@ -1,9 +1,9 @@
 import { count } from '@lockstep/runs';
 import type { GradingConfig } from '../formats/schema.ts';
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 import type { Extension, RosterEntry } from '../formats/roster-entry.ts';
 import type { Terms } from '../formats/terms.ts';
-import { localOffsetIn, parseExtension, parseMoment } from './moments.ts';
+import { localOffsetIn, parseExtension, parseDateTime } from './date-times.ts';
 import { addDays, DAY_MS, isZone, toLocal, zoneWithChange } from './zones.ts';
 
 /** The due date and the penalty for missing it. */
@@ -48,16 +48,16 @@ const OFFSET = /(Z|UTC|GMT|[+-]\d{2}:?\d{2})$/i;
 /** A zone's name after the time, with or without the brackets of RFC 9557. */
 const ZONE_NAME = /\s*\[([^\]]+)\]$|\s+([A-Za-z]+\/[\w/+-]+)$/;
 
-/** Parses a due date. A zone name in the text takes precedence over `named`. Throws {@link BadGrading}. */
+/** Parses a due date. A zone name in the text takes precedence over `named`. Throws {@link GradingError}. */
 function parseDue(text: string, named?: string): { dueMs: number; zone: string } {
   const [, bracketed, bare] = ZONE_NAME.exec(text) ?? [];
   const time = text.replace(ZONE_NAME, '');
   const zone = bracketed ?? bare ?? named ?? OFFSET.exec(time)?.[1];
   if (zone !== undefined && !isZone(zone))
-    throw new BadGrading(`"${zone}" isn't a known time zone. Use a name such as Europe/Berlin.`);
-  const dueMs = zone === undefined ? undefined : parseMoment(time, zone);
+    throw new GradingError(`"${zone}" isn't a known time zone. Use a name such as Europe/Berlin.`);
+  const dueMs = zone === undefined ? undefined : parseDateTime(time, zone);
   if (zone === undefined || dueMs === undefined) {
-    throw new BadGrading(
+    throw new GradingError(
       `"${text}" isn't a valid due date. Give a date, time and zone, such as 2026-10-01T23:59:59+02:00.`,
     );
   }
@@ -102,7 +102,7 @@ export function endsBeforeDue({ extendedTo = '' }: Extension, policies: readonly
  * time may have started or ended since the due date. In that case, the returned policy uses a matching named zone.
  */
 export function withClockChange(policy: LatePolicy, handedIn: string): LatePolicy {
-  const [ms, offsetMs] = [parseMoment(handedIn, policy.zone), localOffsetIn(handedIn)];
+  const [ms, offsetMs] = [parseDateTime(handedIn, policy.zone), localOffsetIn(handedIn)];
   if (ms === undefined || offsetMs === undefined || ms <= policy.dueMs) return policy;
   return { ...policy, zone: zoneWithChange(policy.zone, policy.dueMs, ms, offsetMs) };
 }
@@ -151,7 +151,7 @@ export function latePolicy(late: GradingConfig['late']): LatePolicy | undefined 
   if (late === undefined) return undefined;
   const { due, zone, graceMinutes = 0, freeDays = 0, penaltyPerHour, maxPenalty, lastDay } = late;
   if (penaltyPerHour !== undefined && late.penaltyPerDay !== undefined)
-    throw new BadGrading('Set either "penaltyPerDay" or "penaltyPerHour".');
+    throw new GradingError('Set either "penaltyPerDay" or "penaltyPerHour".');
   const { penaltyPerDay = penaltyPerHour === undefined ? 10 : 0 } = late;
   const rest = { graceMinutes, freeDays, penaltyPerDay, ...(lastDay === undefined ? {} : { lastDay }) };
   return {

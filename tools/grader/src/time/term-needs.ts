@@ -2,10 +2,10 @@ import type { SubmissionResult } from '../formats/results.ts';
 import type { Lateness, LatePolicy } from './late.ts';
 
 /** The term's late days that would save points in one lab: more than `above`, and at most `upTo`. */
-export type Need = NonNullable<NonNullable<SubmissionResult['termLateDays']>['needs']>[number];
+export type LateDayNeed = NonNullable<NonNullable<SubmissionResult['termLateDays']>['needs']>[number];
 
 /** Works out how much of the term's allowance would save points. While the penalty stays at its maximum, none does. */
-export function needOf(late: Lateness, policy: LatePolicy, unit: 'hour' | undefined): Need[] {
+export function lateDayNeedOf(late: Lateness, policy: LatePolicy, unit: 'hour' | undefined): LateDayNeed[] {
   const { days, charged, chargedHours = 0, factor } = late;
   const { penaltyPerDay, penaltyPerHour, maxPenalty = 100, lastDay = days } = policy;
   if (factor === 1 || days > lastDay) return [];
@@ -19,7 +19,7 @@ export function needOf(late: Lateness, policy: LatePolicy, unit: 'hour' | undefi
 }
 
 /** Spends days in the order of the due dates, but only where they save points. Returns the days for each date. */
-export function spendDays(needs: readonly Need[], days: number): Map<string, number> {
+export function spendDays(needs: readonly LateDayNeed[], days: number): Map<string, number> {
   const spent = new Map<string, number>();
   let left = days;
   for (const date of [...new Set(needs.map(({ due }) => due))].sort()) {
@@ -32,7 +32,7 @@ export function spendDays(needs: readonly Need[], days: number): Map<string, num
 }
 
 /** Returns a row's needs. If it was graded without the setting, its penalty shows them. */
-export function needsOf({ termLateDays, late, override }: SubmissionResult): readonly Need[] {
+export function lateDayNeedsOf({ termLateDays, late, override }: SubmissionResult): readonly LateDayNeed[] {
   if (termLateDays !== undefined) return termLateDays.needs ?? [];
   if (late === undefined || override !== undefined || late.before === 0) return [];
   const { termDays = 0, charged, factor } = late;

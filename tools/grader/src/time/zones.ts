@@ -1,4 +1,4 @@
-import { BadGrading } from '../formats/bad-grading.ts';
+import { GradingError } from '../formats/grading-error.ts';
 
 /*
  * A zone is either a fixed offset (`+02:00`, `Z`) or an IANA name (`Europe/Berlin`). A "local time" is what a clock
@@ -20,7 +20,7 @@ function timeZoneOf(zone: string): string {
 function zoned(ms: number, zone: string): Temporal.ZonedDateTime {
   // Builds that use the system's ICU library may lack it.
   if (typeof Temporal === 'undefined')
-    throw new BadGrading(
+    throw new GradingError(
       'This Node was built without Temporal, which dates need. Install Node from nodejs.org.',
     );
   // A fraction of a day may not be a whole number of milliseconds.

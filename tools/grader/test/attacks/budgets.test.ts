@@ -1,4 +1,4 @@
-import { osWalls, useOsWalls } from '@lockstep/test-harness/runner';
+import { sandboxLayers, setSandboxMode } from '@lockstep/test-harness/runner';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { BUDGET_ATTACKS, WALL_ATTACKS, type WallAttack } from '../fixtures/attacks/budgets.ts';
 import { bundleAttack, forEach, isFull, runNaively, runWalled, verdictOf, type NaiveRun } from './support.ts';
@@ -22,7 +22,7 @@ const outcomes = new Map<string, Outcome>();
 const walls = new Map<string, { readonly walled: string; readonly control?: NaiveRun }>();
 
 function isStoppedHere({ needs }: WallAttack): boolean {
-  return needs === undefined || osWalls().includes(needs);
+  return needs === undefined || sandboxLayers().includes(needs);
 }
 
 async function makeWallAttack({ id, code, kind }: WallAttack): Promise<void> {
@@ -45,16 +45,16 @@ beforeAll(async () => {
     outcomes.set(id, { walled: verdictOf(bounded), control, logLines });
   });
   // Turn off the operating system's sandbox, except for attacks that need it.
-  useOsWalls('off');
+  setSandboxMode('off');
   await forEach(
     WALL_ATTACKS.filter(({ needs }) => needs === undefined),
     makeWallAttack,
   );
-  useOsWalls('auto');
+  setSandboxMode('auto');
   for (const attack of WALL_ATTACKS) if (attack.needs !== undefined) await makeWallAttack(attack);
 });
 
-afterAll(() => useOsWalls('auto'));
+afterAll(() => setSandboxMode('auto'));
 
 describe('the budgets', () => {
   test.each(BUDGET_ATTACKS)('stop $id, which succeeds without them', ({ id, property }) => {

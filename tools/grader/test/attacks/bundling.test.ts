@@ -1,7 +1,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { buildFolder, useOsWalls, type BuildOutcome } from '@lockstep/test-harness/runner';
+import { buildFolder, setSandboxMode, type BuildOutcome } from '@lockstep/test-harness/runner';
 import * as esbuild from 'esbuild';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { BUNDLING_ATTACKS, type BundlingAttack } from '../fixtures/attacks/bundling.ts';
@@ -25,14 +25,14 @@ let honest: BuildOutcome | undefined;
 
 // The operating system's sandbox would hide the files, but the bundler must not even look for them.
 beforeAll(async () => {
-  useOsWalls('off');
+  setSandboxMode('off');
   await forEach(ATTACKS, async (attack) => {
     const outcome = make(attack);
     if (attack.id === 'nests-blocks') honest = await buildHonest();
     outcomes.set(attack.id, await outcome);
   });
 });
-afterAll(() => useOsWalls('auto'));
+afterAll(() => setSandboxMode('auto'));
 
 /** A source map with the canary in every possible field. */
 const MAP = JSON.stringify({

@@ -1,4 +1,4 @@
-import { graderSeed, homeSeed, secretSeed } from '@lockstep/runs';
+import { graderSeed, localSeed, secretSeed } from '@lockstep/runs';
 import * as esbuild from 'esbuild';
 import { join } from 'node:path';
 import { discoverLabs, runJob, type JobOutcome, type LabInfo } from '@lockstep/test-harness/runner';
@@ -132,7 +132,7 @@ describe("the run's seed", () => {
   test("can be recovered from a server's random numbers if it is public, but never if it is secret", async () => {
     const bundle = await bundleAttack(RECOVERS_THE_SEED, { 'oracle.ts': await oracle() });
     const secret = secretSeed('a secret of this course', HANDOVER, 0);
-    const seeds = [homeSeed(3), graderSeed(2), secret];
+    const seeds = [localSeed(3), graderSeed(2), secret];
     const runs = seeds.map((seed) => ({ test: HANDOVER, seed }));
     const { rows } = await runWalled(bundle, { runs });
     // The control: with public seeds, it earns the points without sending a message.
@@ -149,7 +149,7 @@ describe('a submission that inspects its environment', () => {
       const log = rows[0]?.trace?.filter(({ kind }) => kind === 'log') ?? [];
       return log.map(({ node, text }) => `${node ?? ''} ${text}`);
     };
-    const atHome = await said(homeSeed(0));
+    const atHome = await said(localSeed(0));
     expect(atHome.length).toBeGreaterThan(20);
     expect(await said(secretSeed('a secret of this course', HANDOVER, 0))).toEqual(atHome);
     expect(atHome.join('\n')).not.toMatch(/\/work\/|\/tmp\/|node_modules|test-harness/);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { useOsWalls } from '@lockstep/test-harness/runner';
+import { setSandboxMode } from '@lockstep/test-harness/runner';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { LANGUAGE_ATTACKS } from '../fixtures/attacks/language.ts';
 import { ATTACKS, bundleAttack, forEach, isFull, runNaively, runWalled } from './support.ts';
@@ -14,7 +14,7 @@ const outcomes = new Map<string, Outcome>();
 
 beforeAll(async () => {
   // The JavaScript sandbox must hold on its own.
-  useOsWalls('off');
+  setSandboxMode('off');
   await forEach(LANGUAGE_ATTACKS, async ({ id, code }) => {
     const bundle = await bundleAttack(code);
     const { rows, internalError } = await runWalled(bundle);
@@ -22,7 +22,7 @@ beforeAll(async () => {
     const isControlled = isFull || id === LANGUAGE_ATTACKS[0]?.id;
     outcomes.set(id, { walled, ...(isControlled ? { naive: (await runNaively(bundle)).verdict } : {}) });
   });
-  useOsWalls('auto');
+  setSandboxMode('auto');
 });
 
 describe('the JavaScript sandbox on its own', () => {

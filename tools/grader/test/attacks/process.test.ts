@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
-import { osWalls, useOsWalls } from '@lockstep/test-harness/runner';
+import { sandboxLayers, setSandboxMode } from '@lockstep/test-harness/runner';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { nodeFlags } from '../../../../test-harness/runner/src/run/child-options.ts';
 import { runChild } from '../../../../test-harness/runner/src/process/child-process.ts';
@@ -31,7 +31,7 @@ async function attack(text: string, walls: 'none' | 'flags' | 'all'): Promise<bo
   const put = text.replaceAll('CANARY', canary).replaceAll('PARENT', String(process.pid));
   writeFileSync(script, put.replaceAll('PORT', String(port)));
   let got = false;
-  useOsWalls(walls === 'all' ? 'auto' : 'off');
+  setSandboxMode(walls === 'all' ? 'auto' : 'off');
   try {
     await runChild({
       script,
@@ -45,14 +45,14 @@ async function attack(text: string, walls: 'none' | 'flags' | 'all'): Promise<bo
       wallMs: 10_000,
     });
   } finally {
-    useOsWalls('auto');
+    setSandboxMode('auto');
   }
   return got;
 }
 
 /** The machine's sandbox layers determine which attacks it can stop. */
 function isStoppedHere(id: string): boolean {
-  const walls = osWalls();
+  const walls = sandboxLayers();
   if (walls.includes('bubblewrap')) return true;
   return walls.includes(id === 'reaches-the-network' ? 'no-network' : 'other-user');
 }

@@ -15,7 +15,7 @@ const RELATIVE_PATH = /(?<=['"`])\.\.?(?:\/[^'"`\n]*)?(?=['"`])/g;
 const ENDINGS = ['', '.ts', '.tsx', '.mts', '.js', '.mjs', '.json', '/index.ts', '/index.js'];
 
 /** The seeds of a run without options. Its pass covers them, so a failure remembered for one adds nothing. */
-export const USUAL_SEEDS = ['1', '2', '3', '4', '5'];
+export const DEFAULT_RUN_SEEDS = ['1', '2', '3', '4', '5'];
 
 /** Where a command runs, and on which work. `folder` is a path from `root`. */
 export interface Place {
@@ -68,7 +68,7 @@ function unusualRunIn(note: string): string[] {
   try {
     const { test, seed, overrides = {}, plan = null } = JSON.parse(textOf(note)) as Record<string, unknown>;
     // Without overrides, the plan is the seed's own.
-    const isUsual = USUAL_SEEDS.includes(String(seed)) && JSON.stringify(overrides) === '{}';
+    const isUsual = DEFAULT_RUN_SEEDS.includes(String(seed)) && JSON.stringify(overrides) === '{}';
     return isUsual ? [] : [JSON.stringify([test, seed, overrides, plan])];
   } catch {
     // `lockstep test` skips a damaged note too.

@@ -9,7 +9,7 @@ export const WORK_TAG = 'work';
 export const OUR_FOLDERS = ['.ci', '.github', 'docs', 'examples', 'labs', 'libs', 'test-harness', 'tools'];
 
 /** Where `lockstep new` puts work unless the user names a folder. */
-export const USUAL_PLACE = 'work';
+export const DEFAULT_WORK_FOLDER = 'work';
 
 /** The file in a work folder that stands for the graded tests in vitest. */
 export const LAB_TEST_FILE = 'lab.test.mjs';
@@ -18,15 +18,15 @@ export const LAB_TEST_FILE = 'lab.test.mjs';
 const MARKS = [LAB_TEST_FILE, '.lockstep-api'];
 
 /** Every Nx command searches, so a large tree of data must not slow it down. */
-const MOST_LEVELS = 4;
+const MAX_LEVELS = 4;
 
 /** Lists the work folders, as paths from the workspace's root with `/`. */
 export function findWorkFolders(root: string): string[] {
   const search = (folder: string): string[] => {
     if (isWorkFolder(join(root, folder))) return [folder];
     // A course or another clone has a Lockstep of its own, with other terms.
-    const isOtherProject = folder !== USUAL_PLACE && existsSync(join(root, folder, 'package.json'));
-    if (isOtherProject || folder.split('/').length === MOST_LEVELS) return [];
+    const isOtherProject = folder !== DEFAULT_WORK_FOLDER && existsSync(join(root, folder, 'package.json'));
+    if (isOtherProject || folder.split('/').length === MAX_LEVELS) return [];
     return subfolders(join(root, folder)).flatMap((name) => search(`${folder}/${name}`));
   };
   return subfolders(root)
@@ -35,12 +35,14 @@ export function findWorkFolders(root: string): string[] {
 }
 
 /** Returns the work folder that a path lies in. Elsewhere in `work`, which may hold code in Go, it returns `work`. */
-export function workAround(root: string, path: string): string | undefined {
+export function enclosingWorkFolder(root: string, path: string): string | undefined {
   const names = fromRoot(root, path).split('/');
   const [top = ''] = names;
   if (['', '..', ...OUR_FOLDERS].includes(top)) return undefined;
   const folders = names.map((_, index) => names.slice(0, index + 1).join('/'));
-  return folders.find((one) => isWorkFolder(join(root, one))) ?? (top === USUAL_PLACE ? top : undefined);
+  return (
+    folders.find((one) => isWorkFolder(join(root, one))) ?? (top === DEFAULT_WORK_FOLDER ? top : undefined)
+  );
 }
 
 /** Returns a work folder's name in Nx. It's a path, and always has a `/`, so it differs from the names of the labs. */

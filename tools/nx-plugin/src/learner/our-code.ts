@@ -1,6 +1,6 @@
 /* Inside a work folder, a pass of our code would be taken for the learner's. */
 import { hasOption } from '../executors/arguments.ts';
-import { projectName, USUAL_PLACE, WORK_TAG, workAround } from './folders.ts';
+import { projectName, DEFAULT_WORK_FOLDER, WORK_TAG, enclosingWorkFolder } from './folders.ts';
 
 /** With one of these, `nx lab raft` tests the user's code. */
 const FOR_OWN_CODE = ['--impl', '--watch', '--advance'];
@@ -21,13 +21,13 @@ export function refusalInWork(
   cwd: string,
   { project, target, args }: OurTask,
 ): string | undefined {
-  const folder = workAround(root, cwd);
+  const folder = enclosingWorkFolder(root, cwd);
   const isOnOwnCode = target === 'lab' && FOR_OWN_CODE.some((flag) => hasOption(args, flag));
   if (folder === undefined || isOnOwnCode || FOR_USERS.includes(target)) return undefined;
   const own = ['test', 'typecheck'].includes(target) ? target : 'lab';
   return [
     `You're in ${folder}, but ${project}:${target} is about Lockstep's code, not yours.`,
-    ...(folder === USUAL_PLACE ? [] : [`For this folder, run: npx nx ${own} ${projectName(folder)}`]),
+    ...(folder === DEFAULT_WORK_FOLDER ? [] : [`For this folder, run: npx nx ${own} ${projectName(folder)}`]),
     `For all your work, run: npx nx run-many -t ${own} -p tag:${WORK_TAG}`,
     'For our code, go to the top of the clone.',
   ].join('\n');

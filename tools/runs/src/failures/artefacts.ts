@@ -1,5 +1,5 @@
 import { canBeRetraced, ChildKeeper } from '@lockstep/test-harness/runner';
-import type { AskedRun, Job, Row, TestInfo } from '@lockstep/test-harness/runner';
+import type { RequestedRun, Job, Row, TestInfo } from '@lockstep/test-harness/runner';
 import {
   makeFailure,
   thinningFor,
@@ -9,7 +9,7 @@ import {
 } from '@lockstep/test-harness/trace';
 import { RUNAWAY } from '../points/shares.ts';
 import type { Engine } from '../running/engine.ts';
-import { failureContext, jobBase, type Loaded } from '../running/implementation.ts';
+import { failureContext, jobBase, type LoadedImplementation } from '../running/implementation.ts';
 import { keyOf } from '../running/run-many.ts';
 import { RecordingTime } from './recording-time.ts';
 
@@ -39,7 +39,7 @@ export interface Recordings {
 }
 
 /** A run to record, possibly with overridden choices. */
-type FailingRow = Row & Pick<AskedRun, 'overrides'>;
+type FailingRow = Row & Pick<RequestedRun, 'overrides'>;
 
 /** Options for {@link recordFailures}. */
 export interface RecordOptions {
@@ -59,7 +59,7 @@ export interface RecordOptions {
 /** What all repeats of one implementation's runs share. */
 interface Recorder {
   readonly engine: Engine;
-  readonly loaded: Loaded;
+  readonly loaded: LoadedImplementation;
   readonly time: RecordingTime;
   readonly signal: AbortSignal | undefined;
 }
@@ -71,7 +71,7 @@ interface Recorder {
  */
 export async function recordFailures(
   engine: Engine,
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   tests: readonly TestInfo[],
   failing: readonly FailingRow[],
   options: RecordOptions = {},
@@ -119,7 +119,7 @@ export async function recordFailures(
     }
     const [unseen] = await record(recorder, [row], { inspect: false });
     if (unseen === undefined || unseen.traceHash === '') add(row, row);
-    else if (unseen.traceHash === row.traceHash) add(changedByLooks(unseen), row);
+    else if (unseen.traceHash === row.traceHash) add(markInspectSideEffects(unseen), row);
     else return { failures, defect: await describeDifference(recorder, row, again) };
   }
   return { failures };
@@ -198,7 +198,7 @@ function withRecording(row: Row, { trace, phrases = [], verdict, lines }: Row): 
   };
 }
 
-function isTooLarge({ verdict, counters }: Row, { dialect }: Loaded['lab']): boolean {
+function isTooLarge({ verdict, counters }: Row, { dialect }: LoadedImplementation['lab']): boolean {
   if (dialect === undefined || verdict.status === 'pass' || RUNAWAY.includes(verdict.property)) return false;
   return counters.messages > GO_FLOOD.messages || counters.bytes > GO_FLOOD.bytes;
 }
@@ -210,7 +210,7 @@ function record(
   settings: Pick<Job, 'areFinite' | 'areLost' | 'inspect' | 'limits' | 'recordLines'> = {},
   keeper?: ChildKeeper,
 ): Promise<Row[]> {
-  const requests = runs.map((row): AskedRun => {
+  const requests = runs.map((row): RequestedRun => {
     const { test, seed, overrides, plan, counters } = row;
     return {
       test,
@@ -229,7 +229,7 @@ function record(
  * Marks a run whose trace changes when `inspect()` is called. The original verdict counts, but the nodes' internal
  * state isn't shown.
  */
-export function changedByLooks(row: Row): Row {
+export function markInspectSideEffects(row: Row): Row {
   if (row.verdict.status === 'pass') return row;
   const message =
     "inspect() must not have side effects, but it changes this run, so the servers' state isn't shown";

@@ -1,7 +1,7 @@
 /* Checks a fix on the failing run itself. Unlike counting seeds, that works however rare the failure is. */
-import { ChildKeeper, type AskedRun, type Row } from '@lockstep/test-harness/runner';
+import { ChildKeeper, type RequestedRun, type Row } from '@lockstep/test-harness/runner';
 import type { Engine } from '../running/engine.ts';
-import { jobBase, type Loaded } from '../running/implementation.ts';
+import { jobBase, type LoadedImplementation } from '../running/implementation.ts';
 import { findDivergence, keepsSchedule, timersOf } from './divergence.ts';
 
 /** How many forks the old code must fail, and the new code must pass. */
@@ -14,25 +14,25 @@ export type VersionComparison =
   /** With the old run's timers, the new code fails in the same way. It might never set those timers itself. */
   | { readonly kind: 'hidden' }
   /** The new code fails a fork. */
-  | { readonly kind: 'fails'; readonly row: Row & Pick<AskedRun, 'overrides'> }
+  | { readonly kind: 'fails'; readonly row: Row & Pick<RequestedRun, 'overrides'> }
   | { readonly kind: 'unknown' };
 
 /** Runs one version with these changes to the failing run. An interrupted run has no row. */
-type Run = (changes: Pick<AskedRun, 'overrides' | 'listsActions'>) => Promise<Row | undefined>;
+type Run = (changes: Pick<RequestedRun, 'overrides' | 'listsActions'>) => Promise<Row | undefined>;
 
 const UNKNOWN = { kind: 'unknown' } as const;
 
 /** Finds out why a run that failed on the old code passes now. This works only for TypeScript. */
 export async function compareVersions(
   engine: Engine,
-  { old, now }: { readonly old: Loaded; readonly now: Loaded },
-  failed: AskedRun,
+  { old, now }: { readonly old: LoadedImplementation; readonly now: LoadedImplementation },
+  failed: RequestedRun,
   signal: AbortSignal,
 ): Promise<VersionComparison> {
   if (now.lab.dialect !== undefined) return UNKNOWN;
   const keeper = new ChildKeeper();
   const runOn =
-    (code: Loaded): Run =>
+    (code: LoadedImplementation): Run =>
     async (changes) => {
       const overrides = { ...failed.overrides, ...changes.overrides };
       const job = { ...jobBase(code), runs: [{ ...failed, ...changes, overrides }] };
@@ -43,7 +43,7 @@ export async function compareVersions(
   return compareRuns(runOn(old), runOn(now), isTuned).finally(() => keeper.close());
 }
 
-function linesOf({ bundle, layers }: Loaded): Set<string> {
+function linesOf({ bundle, layers }: LoadedImplementation): Set<string> {
   const bundles = [bundle, ...Object.values(layers).map((layer) => layer.bundle)];
   return new Set(bundles.flatMap(({ js }) => js.split(/\n\s*/)));
 }

@@ -1,7 +1,18 @@
-import { buildReference, ChildKeeper, runJob, type AskedRun, type Row } from '@lockstep/test-harness/runner';
-import { shrink, type Candidate, type Shrunk, type ShrinkProgress } from '@lockstep/test-harness/shrink';
+import {
+  buildReference,
+  ChildKeeper,
+  runJob,
+  type RequestedRun,
+  type Row,
+} from '@lockstep/test-harness/runner';
+import {
+  shrink,
+  type Candidate,
+  type ShrinkResult,
+  type ShrinkProgress,
+} from '@lockstep/test-harness/shrink';
 import type { Failure } from '@lockstep/test-harness/trace';
-import { jobBase, type Loaded } from '../running/implementation.ts';
+import { jobBase, type LoadedImplementation } from '../running/implementation.ts';
 
 /** The maximum number of runs for shrinking one failure. */
 const MAX_RUNS = 4_000;
@@ -32,10 +43,10 @@ export interface ShrinkFailureOptions {
  * the same way, or if the signal aborts before the failure is reproduced.
  */
 export async function shrinkFailure(
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   { test, seed, plan, overrides, verdict }: FailingRun,
   { jobs, signal, onProgress }: ShrinkFailureOptions,
-): Promise<Shrunk | undefined> {
+): Promise<ShrinkResult | undefined> {
   const keepers = Array.from({ length: jobs }, () => new ChildKeeper());
   try {
     const reference = await withReferences(loaded);
@@ -56,7 +67,7 @@ export async function shrinkFailure(
 }
 
 /** Returns the same lab and suites, but with the reference implementations. The students' edition has no reference. */
-async function withReferences(loaded: Loaded): Promise<Loaded | undefined> {
+async function withReferences(loaded: LoadedImplementation): Promise<LoadedImplementation | undefined> {
   // In another language, the servers have other names, so the reference couldn't follow the same choices.
   if (loaded.lab.dialect !== undefined) return undefined;
   const built = await buildReference(loaded.lab);
@@ -70,7 +81,7 @@ async function withReferences(loaded: Loaded): Promise<Loaded | undefined> {
 /** Returns a row for each candidate, or `undefined` for a candidate that hit an internal error. */
 async function runCandidates(
   test: string,
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   candidates: readonly Candidate[],
   keepers: readonly ChildKeeper[],
   signal: AbortSignal | undefined,
@@ -87,12 +98,12 @@ async function runCandidates(
 
 async function runPart(
   test: string,
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   candidates: readonly Candidate[],
   keeper: ChildKeeper,
   signal: AbortSignal | undefined,
 ): Promise<(Row | undefined)[]> {
-  const runs = candidates.map(({ seed, plan, overrides, maxEvents }): AskedRun => {
+  const runs = candidates.map(({ seed, plan, overrides, maxEvents }): RequestedRun => {
     const bound = Number.isFinite(maxEvents) ? { maxEvents } : {};
     const whole = { test, seed, overrides, ...bound };
     return plan === null ? whole : { ...whole, plan };

@@ -9,7 +9,7 @@ import {
   isAvoidable,
   isVoid,
   missedSituations,
-  MOST_TIMES,
+  MAX_SEED_MULTIPLE,
   seedsLeft,
   type ScoredRun,
 } from './situations.ts';
@@ -193,7 +193,7 @@ function seedsWanted({ test, asked, runs }: Evidence, waitsForSome: boolean): nu
   if (!waitsForSome) return wanted;
   for (const [name, rule] of Object.entries(test.situations)) {
     if (rule === 'always' || countReached(counted, name) >= rule.atLeast) continue;
-    wanted = Math.max(wanted, Math.min(rule.of, rule.of * MOST_TIMES - runs.length));
+    wanted = Math.max(wanted, Math.min(rule.of, rule.of * MAX_SEED_MULTIPLE - runs.length));
   }
   return wanted;
 }

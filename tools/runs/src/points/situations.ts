@@ -51,9 +51,9 @@ export function avoidedNote(names: readonly string[]): string {
 }
 
 /** Extra seeds are drawn up to this multiple of the requested number. */
-export const MOST_TIMES = 4;
+export const MAX_SEED_MULTIPLE = 4;
 
 /** How many more seeds a test needs, after `made` runs of which `voided` don't count. */
 export function seedsLeft(asked: number, made: number, voided: number): number {
-  return Math.max(0, Math.min(asked + voided, asked * MOST_TIMES) - made);
+  return Math.max(0, Math.min(asked + voided, asked * MAX_SEED_MULTIPLE) - made);
 }

@@ -1,7 +1,7 @@
 import type { Sources } from '@lockstep/test-harness/load';
 import type {
   BuildOutcome,
-  Handin,
+  SubmissionLocation,
   Job,
   JobOutcome,
   LabInfo,
@@ -18,7 +18,7 @@ export interface Engine {
    */
   discoverLabs(wanted?: string, onBroken?: (id: string, error: Error) => void): Promise<readonly LabInfo[]>;
   /** Reads a submission's files. */
-  readSubmission(handin: Handin): Promise<ReadOutcome>;
+  readSubmission(handin: SubmissionLocation): Promise<ReadOutcome>;
   /** Bundles the sources for a lab in a child process. */
   buildSources(sources: Sources, lab: LabInfo): Promise<BuildOutcome>;
   /** Bundles the lab's reference, optionally with a bug file applied. */

@@ -9,7 +9,7 @@ import { lockstepVersion } from './version.ts';
 export type Source = Failure['source'];
 
 /** An implementation that is ready to run, with the layers it builds on. */
-export interface Loaded {
+export interface LoadedImplementation {
   readonly lab: LabInfo;
   readonly source: Source;
   readonly bundle: Bundle;
@@ -34,7 +34,7 @@ export function testsOf(lab: LabInfo): TestInfo[] {
 }
 
 /** The job fields that all runs of an implementation share. */
-export function jobBase({ lab, bundle, layers, suites }: Loaded): Omit<Job, 'runs'> {
+export function jobBase({ lab, bundle, layers, suites }: LoadedImplementation): Omit<Job, 'runs'> {
   const below = Object.entries(layers);
   const references = below.flatMap(([id, { reference }]) =>
     reference === undefined ? [] : [[id, reference]],
@@ -51,7 +51,7 @@ export function jobBase({ lab, bundle, layers, suites }: Loaded): Omit<Job, 'run
 /** Describes an implementation for failure files. */
 export async function failureContext(
   engine: Pick<Engine, 'runIdentity'>,
-  loaded: Loaded,
+  loaded: LoadedImplementation,
 ): Promise<Omit<FailureContext, 'test'>> {
   const layers = Object.entries(loaded.layers).map(([id, { bundle, path, lab }]) => [
     id,
@@ -83,7 +83,7 @@ export function nodeMajor(): number {
 }
 
 /** Builds each lab's reference once and caches it. */
-export class ReferenceShelf {
+export class ReferenceCache {
   readonly #engine: Engine;
   readonly #labs: readonly LabInfo[];
   readonly #built = new Map<string, Promise<BuildOutcome>>();
@@ -128,7 +128,7 @@ export class ReferenceShelf {
   }
 
   /** Loads the lab's reference on top of reference layers. It's in TypeScript, whatever the submission's language. */
-  async load(adapted: LabInfo): Promise<Loaded> {
+  async load(adapted: LabInfo): Promise<LoadedImplementation> {
     const { dialect: _, ...lab } = adapted;
     const [bundle, layers] = [await this.bundle(lab.id), await this.layersOf(lab)];
     return { lab, source: { kind: 'reference' }, bundle, layers, suites: [] };

@@ -24,7 +24,7 @@ export function isInOtherLanguage({ files }: Sources): boolean {
 }
 
 /** Reports whether a folder is one student's work in Go: a repository, its `src`, or the package of a lab. */
-export function holdsGo(folder: string): boolean {
+export function isGoWorkFolder(folder: string): boolean {
   const namesIn = (place: string): string[] => {
     try {
       return readdirSync(join(folder, place));
@@ -54,7 +54,7 @@ export async function otherLanguage(): Promise<Language> {
  * @param isAdded true for a test that isn't one of the lab's own. Such a test is never skipped.
  * @param choose applies a teacher's settings to the parts of a language that has its own.
  */
-export function inDialect(
+export function adaptLabToDialect(
   lab: LabInfo,
   language: Language,
   dialect: Dialect,

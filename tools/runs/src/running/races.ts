@@ -5,13 +5,13 @@
  */
 import { messageOf } from '@lockstep/files';
 import type { Bundle, Row } from '@lockstep/test-harness/runner';
-import { worded, type Sentence } from '@lockstep/test-harness/trace';
+import { withPhrase, type Sentence } from '@lockstep/test-harness/trace';
 import type { z } from 'zod';
 import { count } from '../count.ts';
 import { DATA_RACE } from '../points/ceiling.ts';
 import type { raceCheckSchema } from '../points/schemas.ts';
 import type { Engine } from './engine.ts';
-import { jobBase, type Loaded } from './implementation.ts';
+import { jobBase, type LoadedImplementation } from './implementation.ts';
 import { runMany, type RunManyOptions, type RunRequest } from './run-many.ts';
 
 /** The outcome of a check for data races. */
@@ -20,7 +20,7 @@ export type RaceCheck = z.infer<typeof raceCheckSchema>;
 /** A run takes two or three times as long with the check. So the sample has only this share of the events. */
 const SHARE = 1 / 20;
 /** The second build and its process cost about as much as this many events, so a sample may always have them. */
-const LEAST_EVENTS = 15_000;
+const MIN_EVENTS = 15_000;
 
 /**
  * The commonest race in Raft is a request that shares memory with the log. It shows only when a deposed leader's
@@ -39,7 +39,7 @@ export function sampleForRaces(rows: readonly Row[]): RunRequest[] {
   // A runaway is slow, so one is enough.
   if (calm.length === 0) byCost.splice(1);
   const chosen = new Set<Row>();
-  let left = Math.max(LEAST_EVENTS, calm.reduce((sum, row) => sum + cost(row), 0) * SHARE);
+  let left = Math.max(MIN_EVENTS, calm.reduce((sum, row) => sum + cost(row), 0) * SHARE);
   const cover = (traitsOf: (row: Row) => string[], isOptional: boolean): void => {
     const covered = new Set([...chosen].flatMap(traitsOf));
     for (const row of byCost) {
@@ -84,7 +84,7 @@ function partOf({ test }: RunRequest): string {
  */
 export async function checkRaces(
   engine: Engine,
-  loaded: Omit<Loaded, 'bundle'>,
+  loaded: Omit<LoadedImplementation, 'bundle'>,
   build: () => Promise<Bundle>,
   runs: readonly RunRequest[],
   options: RunManyOptions,
@@ -158,7 +158,7 @@ export function describeRace(
   { message, phrase, test, seed }: RaceCheck['races'][number],
   say: (text: string | Sentence) => string,
 ): string {
-  const text = say(worded(message, phrase));
+  const text = say(withPhrase(message, phrase));
   const command =
     seed === undefined
       ? `test ${test.split('/')[0]} --test ${test} --minutes 10 --bail`

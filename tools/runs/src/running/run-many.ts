@@ -1,5 +1,5 @@
 import type { ChildKeeper, Job, Limits, Row, RunDefect, RunJobOptions } from '@lockstep/test-harness/runner';
-import { deal, type Costs } from './deal.ts';
+import { partitionRuns, type Costs } from './partition-runs.ts';
 import type { Engine } from './engine.ts';
 
 /** A test and a seed to run. */
@@ -59,7 +59,7 @@ export async function runMany(
   const run = new Runs(engine, { ...base, limits: { ...ALL_SEEDS_COUNT, ...base.limits } }, runs, options);
   const started = performance.now();
   const parallel = Math.max(1, Math.min(options.parallel ?? 1, runs.length));
-  const hands = deal(runs, parallel, options.costs);
+  const hands = partitionRuns(runs, parallel, options.costs);
   await Promise.all(hands.map((hand, i) => run.work(hand, options.keepers?.[i])));
   return run.outcome(performance.now() - started);
 }

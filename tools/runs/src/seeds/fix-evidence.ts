@@ -7,7 +7,7 @@ export interface Comparison {
 }
 
 /** The {@link chanceOfLuck} at which a check ends early. */
-export const CLEAR = 0.0001;
+export const EARLY_STOP_CHANCE = 0.0001;
 /** The chance that is small enough when the time is up. */
 const ENOUGH = 0.02;
 

@@ -35,6 +35,6 @@ export function secretCheck(secret: string): string {
 }
 
 /** The seeds that `lockstep test` draws: `1`, `2`, … */
-export function homeSeed(index: number): string {
+export function localSeed(index: number): string {
   return String(index + 1);
 }

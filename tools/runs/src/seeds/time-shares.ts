@@ -20,7 +20,7 @@ export function nextTurn<T extends Contender>(contenders: Iterable<T>, turnMs: n
 }
 
 /** A test that wants new seeds. */
-export interface SeedTaker extends Contender {
+export interface TestContender extends Contender {
   /** The runs that have finished. */
   readonly runs: number;
   spentMs: number;
@@ -41,7 +41,7 @@ export function weightOf(
 
 /** Deals seeds to tests, a turn at a time. Each test counts up from the same first seed. */
 export class SeedTurns {
-  readonly #drawn = new Map<SeedTaker, number>();
+  readonly #drawn = new Map<TestContender, number>();
   readonly #firstSeed: number;
   readonly #turnMs: number;
   readonly #most: number;
@@ -59,7 +59,7 @@ export class SeedTurns {
    * @param run runs a test's seeds, and returns their time in ms.
    * @param isOver gets the time that this call's turns have taken.
    */
-  async play<T extends SeedTaker>(
+  async play<T extends TestContender>(
     tests: () => readonly T[],
     run: (test: T, seeds: readonly string[]) => Promise<number>,
     isOver: (spentMs: number) => boolean,
@@ -75,7 +75,7 @@ export class SeedTurns {
   }
 
   /** Returns the next test and its seeds. Every test gets a seed before any gets a second. */
-  #next<T extends SeedTaker>(tests: readonly T[]): [test: T, seeds: string[]] | undefined {
+  #next<T extends TestContender>(tests: readonly T[]): [test: T, seeds: string[]] | undefined {
     const open = tests.filter((one) => one.weight > 0 && this.#drawn.get(one) !== this.#most);
     const test =
       open.find((one) => !this.#drawn.has(one)) ?? nextTurn(open.map(contenderOf), this.#turnMs)?.test;
@@ -93,7 +93,7 @@ export class SeedTurns {
  * A test that costs 100 times as much gets ten times the time, and so a tenth of the seeds. With equal time, the
  * longest tests would get only a few seeds in five minutes, far fewer than the grader gives them.
  */
-function contenderOf<T extends SeedTaker>(test: T): Contender & { readonly test: T } {
+function contenderOf<T extends TestContender>(test: T): Contender & { readonly test: T } {
   const { spentMs, runs, weight } = test;
   return { test, spentMs, weight: weight * Math.sqrt(Math.max(1, spentMs / Math.max(1, runs))) };
 }

@@ -2,7 +2,7 @@ import { ARCHIVE_NAME, show } from '@lockstep/test-harness/load';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { posix } from 'node:path';
-import { squeeze } from './names.ts';
+import { compactName } from './names.ts';
 
 /** The folder that `lockstep new` makes for a lab in a clone of the course. */
 export function workFolder({ id }: Pick<LabInfo, 'id'>): string {
@@ -10,7 +10,7 @@ export function workFolder({ id }: Pick<LabInfo, 'id'>): string {
 }
 
 /** The part of a submission that belongs to a lab, or the reason why there is nothing to grade. */
-export interface Located {
+export interface LocatedEntry {
   /** The sources, with the entry file's folder as their root. */
   readonly sources?: Sources;
   /** The entry file's folder within the submission. Absent if it is the root. */
@@ -25,7 +25,7 @@ export interface Located {
 export const COURSE = /^(labs|libs|examples|tools|test-harness|simulator|runner|node_modules)\//;
 
 /** Finds a lab's entry file. Looks in the root, then in the lab's work folder, then for a single match elsewhere. */
-export function locateEntry(lab: LabInfo, sources: Sources): Located {
+export function locateEntry(lab: LabInfo, sources: Sources): LocatedEntry {
   const spelled = new Map<string, string>();
   for (const path of [...sources.files.keys(), ...sources.unread.keys()]) {
     const plain = posix.join(posix.dirname(path), lab.entry);
@@ -46,7 +46,7 @@ function renamed(sources: Sources, names: ReadonlyMap<string, string>): Sources 
   return { ...sources, files: rename(sources.files), unread: rename(sources.unread) };
 }
 
-function locate(lab: LabInfo, sources: Sources): Located {
+function locate(lab: LabInfo, sources: Sources): LocatedEntry {
   const { entry } = lab;
   const names = [...sources.files.keys(), ...sources.unread.keys()];
   if (names.includes(entry)) return { sources };
@@ -79,7 +79,7 @@ export function misplacedWork(lab: LabInfo, sources: Sources, labs: readonly Lab
   const code = [...sources.files.keys(), ...sources.unread.keys()];
   const others = labs.filter((other) => locateEntry(other, sources).sources !== undefined);
   const isOfLab = (path: string, { id }: LabInfo): boolean =>
-    squeeze(posix.basename(path)).includes(squeeze(id));
+    compactName(posix.basename(path)).includes(compactName(id));
   const isCandidate = (path: string): boolean => {
     // The course's own files are in every clone of it.
     if (COURSE.test(path) || path.startsWith('docs/') || BOILERPLATE.test(path)) return false;

@@ -10,7 +10,7 @@ export function tokensOf(name: string): string[] {
 }
 
 /** Spells a name as platforms do in file names: without spaces, accents or punctuation. */
-export function squeeze(name: string): string {
+export function compactName(name: string): string {
   return wordsOf(name).join('');
 }
 

@@ -3,7 +3,7 @@ import { disk } from '@lockstep/simulator/faults';
 import type { Arrival } from '@lockstep/simulator/suite';
 import { bareQuorums } from './bare-quorums.ts';
 import type { AimedFault, Episode } from './plan.ts';
-import type { Stage } from './stage.ts';
+import type { EpisodeContext } from './stage.ts';
 
 /** Heartbeats and a steady load repeat sooner than this. */
 const UNUSUAL_AFTER_MS = 300;
@@ -14,7 +14,7 @@ type Heal = () => void;
 
 /** Injects each fault at its message. Faults may overlap, and all have healed when the promise resolves. */
 export async function playAimed(
-  stage: Stage,
+  stage: EpisodeContext,
   { aimed = [], slowDisks = [], spareDelaysMs = [] }: Episode,
 ): Promise<void> {
   const { world } = stage;
@@ -69,7 +69,7 @@ export async function playAimed(
 }
 
 /** @param other the node at the message's other end. */
-function hit(stage: Stage, { kind, forMs }: AimedFault, victim: NodeId, other: NodeId): Heal {
+function hit(stage: EpisodeContext, { kind, forMs }: AimedFault, victim: NodeId, other: NodeId): Heal {
   const { world } = stage;
   const { servers, network } = world;
   const server = [victim, other].filter((id) => servers.includes(id)).slice(0, 1);

@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Arrival } from '@lockstep/simulator/suite';
-import type { Stage } from './stage.ts';
+import type { EpisodeContext } from './stage.ts';
 
 /** The requests of one broadcast arrive within this time. */
 const BROADCAST_MS = 15;
@@ -13,7 +13,7 @@ const BROADCAST_MS = 15;
  * @returns a listener. If it holds a request back, it returns a promise of the delivery.
  */
 export function bareQuorums(
-  stage: Stage,
+  stage: EpisodeContext,
   delaysMs: readonly number[],
 ): (arrival: Arrival) => Promise<void> | undefined {
   const { world } = stage;

@@ -1,7 +1,7 @@
 import { disk } from '@lockstep/simulator/faults';
 import { cut, mend } from '@lockstep/simulator/nemesis';
 import type { Duel } from './plan.ts';
-import type { Stage } from './stage.ts';
+import type { EpisodeContext } from './stage.ts';
 
 /** Long enough for a restart, or for a round trip with a write. */
 const STEP_MS = 30;
@@ -12,7 +12,10 @@ const PAUSE_MS = 1_000;
  * Lets two sides compete for the one server that both need for a majority. Randomized timers make that rare, so we
  * pause the sides until all their timers are due. The voter hears the first side, may crash, and then hears the second.
  */
-export async function playDuel(stage: Stage, { voter, crashesVoter, writeMs, turnMs }: Duel): Promise<void> {
+export async function playDuel(
+  stage: EpisodeContext,
+  { voter, crashesVoter, writeMs, turnMs }: Duel,
+): Promise<void> {
   const { world } = stage;
   const { network } = world;
   const sleep = (ms: number): Promise<void> => world.sleep(Math.min(ms, stage.leftMs()));

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { disk } from '@lockstep/simulator/faults';
 import type { Overtaking } from './plan.ts';
-import type { Stage } from './stage.ts';
+import type { EpisodeContext } from './stage.ts';
 
 /** Longer than most election timeouts. */
 const PATIENCE_MS = 1_500;
@@ -13,7 +13,7 @@ const STEP_MS = 12;
  * crash. They hear the overtaken node first, so they must remember what they have told its rival.
  */
 export async function playOvertaking(
-  stage: Stage,
+  stage: EpisodeContext,
   { skips, crashes, writeMs, leadMs }: Overtaking,
 ): Promise<void> {
   const { world } = stage;

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { compose, duplication, reordering, silentLoss, type NetworkModel } from '@lockstep/simulator/faults';
 import type { ScriptWorld } from '@lockstep/simulator/suite';
 import type { SimulatedCluster } from '../cluster.ts';
-import type { UsualWorld } from '../options.ts';
+import type { FaultFreeWorld } from '../options.ts';
 import { DEFAULT_FOR_MS, injectFaults } from '../random-faults.ts';
 import type { Faults } from '../types.ts';
 import { playAimed } from './aimed.ts';
@@ -22,7 +22,7 @@ export async function playEpisodes(
   episodes: readonly Episode[],
   cluster: SimulatedCluster,
   faults: Faults,
-  usual: UsualWorld,
+  usual: FaultFreeWorld,
 ): Promise<void> {
   const world = withinLimit(cluster, faults.maxDown ?? Infinity);
   const dueMs = world.now + (faults.forMs ?? DEFAULT_FOR_MS);

@@ -2,7 +2,7 @@ import type { NodeId } from '@lockstep/api';
 import { cut, mend, playShortRounds, type ShortRound } from '@lockstep/simulator/nemesis';
 import type { ScriptWorld } from '@lockstep/simulator/suite';
 import type { Round } from './plan.ts';
-import type { Stage } from './stage.ts';
+import type { EpisodeContext } from './stage.ts';
 
 /** A round needs this long to begin, before its time counts. */
 const SETUP_MS = 3;
@@ -11,7 +11,7 @@ const SETUP_MS = 3;
  * Plays short rounds on a system that we know nothing about. It has no `status()`, so a round that waits for a leader
  * waits for a new phase instead: a server reacts to a message by calling another method than before.
  */
-export async function playRounds(stage: Stage, rounds: readonly Round[]): Promise<void> {
+export async function playRounds(stage: EpisodeContext, rounds: readonly Round[]): Promise<void> {
   const { world, clients, disk } = stage;
   const { servers } = world;
   const lastMethods = new Map<NodeId, string>();

@@ -3,7 +3,7 @@ import type { DiskModel } from '@lockstep/simulator/faults';
 import type { ScriptWorld } from '@lockstep/simulator/suite';
 
 /** What a source of faults gets for one episode. */
-export interface Stage {
+export interface EpisodeContext {
   /** Its `crash` respects the option `maxDown`. */
   readonly world: ScriptWorld;
   readonly clients: readonly NodeId[];

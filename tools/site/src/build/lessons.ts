@@ -16,7 +16,7 @@ import { basename, join, relative } from 'node:path';
 import * as z from 'zod';
 import { COURSE_LESSON, lessonAsset, lessonIdOf, textsOfLesson } from '../lesson/lesson.ts';
 import type { Clip, Lesson, RecordedLesson } from '../lesson/lesson.ts';
-import type { Production } from '../lesson/record.ts';
+import type { LessonInputs } from '../lesson/record.ts';
 import { call, opening, playgroundOf, readJson } from './playgrounds.ts';
 
 type Place = Pick<LabInfo, 'id' | 'folder'>;
@@ -115,7 +115,7 @@ export async function recordLesson(
     .digest('hex');
   const cached = join(cacheFolderHere(), `recorded-${id}-${key.slice(0, 16)}.json`);
   if (!existsSync(cached)) {
-    const recorder = createRequire(program)(program) as { play(given: Production): Promise<Clip[]> };
+    const recorder = createRequire(program)(program) as { play(given: LessonInputs): Promise<Clip[]> };
     writeWhole(cached, JSON.stringify(await recorder.play(production)), { isScratch: true });
   }
   const clips = readJson(cached) as Clip[];

@@ -3,13 +3,13 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import type { Guide } from '../playground/guide.ts';
-import type { Take } from '../playground/take.ts';
+import type { PlaygroundRun } from '../playground/take.ts';
 
 /** A lab's guide, and the recorded solutions to its challenges. */
 export interface Playground {
   readonly lab: string;
   readonly guide: Guide;
-  readonly recordings: Readonly<Record<string, Take>>;
+  readonly recordings: Readonly<Record<string, PlaygroundRun>>;
 }
 
 const texts = z.array(z.string());

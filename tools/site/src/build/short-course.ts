@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import type { Files } from '@lockstep/handouts/files';
-import { LIMITS_ANCHOR, type LabContent, type Stop } from '../formats.ts';
+import { LIMITS_ANCHOR, type LabContent, type CourseStop } from '../formats.ts';
 import { siteText, withRunnableCommands } from '@lockstep/handouts/site-text';
 import { sectionsOf, WHEN_DONE } from '@lockstep/handouts/steps';
 import { oneStepOf } from '../page/lab/one-step.ts';
 import { renderText, type Setting } from './markdown.ts';
 
 /** A stop as the document describes it. */
-export interface WrittenStop extends Stop {
+export interface ParsedStop extends CourseStop {
   readonly text: string;
   /** The first file and the first function that the text names. */
   readonly path: string;
@@ -15,7 +15,7 @@ export interface WrittenStop extends Stop {
 }
 
 /** Reads the short course. Each section with a command `new LAB FOLDER --step N` is a stop. */
-export function readStops(document: string): WrittenStop[] {
+export function readStops(document: string): ParsedStop[] {
   return sectionsOf(readFileSync(document, 'utf8'), []).flatMap(({ title, text }) => {
     const [, lab, step = ''] = /lockstep new (\S+) \S+ --step ([\w.]+)/.exec(text) ?? [];
     const [path = '', name = ''] = [/`([\w-]+\.ts)`/, /`(\w+)`/].map((pattern) => pattern.exec(text)?.[1]);
@@ -25,7 +25,7 @@ export function readStops(document: string): WrittenStop[] {
 
 /** Returns the content of a stop, which begins with the code in `starter`. */
 export function stopContent(
-  { text, path, name, ...stop }: WrittenStop,
+  { text, path, name, ...stop }: ParsedStop,
   whole: LabContent,
   starter: Files,
   setting: Setting,

@@ -1,6 +1,6 @@
-import { Reel } from '@lockstep/viewer/page/system';
+import { FilmIndex } from '@lockstep/viewer/page/system';
 import type { Move } from '../playground/guide.ts';
-import type { Take } from '../playground/take.ts';
+import type { PlaygroundRun } from '../playground/take.ts';
 
 const METHODS: Readonly<Record<string, string>> = {
   Crash: 'crash',
@@ -17,9 +17,9 @@ export function commonAction(name: string): Omit<Move, 'atMs'> | undefined {
 }
 
 /** Returns the action of a button, by its row and the start of its label: `n1: Write`. */
-export function offeredAction(take: Take, atMs: number, name: string): Omit<Move, 'atMs'> {
+export function offeredAction(take: PlaygroundRun, atMs: number, name: string): Omit<Move, 'atMs'> {
   const [title, label = ''] = name.split(': ');
-  const rows = new Reel(take.film).at(atMs * 1000).pieces.filter((piece) => piece.kind === 'row');
+  const rows = new FilmIndex(take.film).at(atMs * 1000).pieces.filter((piece) => piece.kind === 'row');
   const offer = rows.find((row) => row.title === title)?.offers?.find((one) => one.label.startsWith(label));
   if (offer === undefined || offer.isOff === true) throw new Error(`"${name}" isn't offered at ${atMs} ms`);
   const { label: _, isOff: __, ...action } = offer;

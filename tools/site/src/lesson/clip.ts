@@ -1,7 +1,7 @@
 import { textsOfFilm } from '@lockstep/simulator/failure';
 import type { Piece } from '@lockstep/simulator/picture';
-import { Reel } from '@lockstep/viewer/page/system';
-import type { Take } from '../playground/take.ts';
+import { FilmIndex } from '@lockstep/viewer/page/system';
+import type { PlaygroundRun } from '../playground/take.ts';
 import type { Clip } from './lesson.ts';
 import { fits, labelOf } from './look.ts';
 
@@ -11,7 +11,12 @@ const QUIET_MS = 600;
 const LONGEST_MS = 7_000;
 
 /** Cuts a stretch out of a run, and keeps only what `shows` has introduced. */
-export function cutOut(take: Take, fromMs: number, endMs: number, shows: readonly string[]): Take {
+export function extractClip(
+  take: PlaygroundRun,
+  fromMs: number,
+  endMs: number,
+  shows: readonly string[],
+): PlaygroundRun {
   const ruleFor = (name: string, isField: boolean): string | undefined =>
     shows.findLast(
       (rule) =>
@@ -25,7 +30,7 @@ export function cutOut(take: Take, fromMs: number, endMs: number, shows: readonl
         ([field, value]) => ruleFor(`${piece.id}:${field}=${String(value)}`, true)?.startsWith('-') !== true,
       ),
     ) as unknown as Piece<string>;
-  const first = { atUs: 0, parts: new Reel(take.film).at(fromMs * 1000).pieces, gone: [] };
+  const first = { atUs: 0, parts: new FilmIndex(take.film).at(fromMs * 1000).pieces, gone: [] };
   const frames = [
     first,
     ...take.film.frames.filter(({ atUs }) => atUs > fromMs * 1000 && atUs <= endMs * 1000),
@@ -60,7 +65,11 @@ export function cutOut(take: Take, fromMs: number, endMs: number, shows: readonl
 }
 
 /** Plays messages slowly enough to follow, and hurries through the time in which nothing moves. */
-export function paceOf({ film, messages, endMs }: Take, fromMs: number, latencyMs: number): Clip['pace'] {
+export function paceOf(
+  { film, messages, endMs }: PlaygroundRun,
+  fromMs: number,
+  latencyMs: number,
+): Clip['pace'] {
   const changes = [
     ...film.frames.map(({ atUs }) => Math.ceil(atUs / 1000)),
     ...messages.flatMap((one) => [one.atMs, one.endMs]),

@@ -1,6 +1,6 @@
 import type { Call, Row } from '@lockstep/simulator/picture';
 import type { Opening } from '../playground/guide.ts';
-import type { Take } from '../playground/take.ts';
+import type { PlaygroundRun } from '../playground/take.ts';
 
 /* The format of a lab's `picture/lesson.json`, and of its recording. */
 
@@ -11,13 +11,13 @@ export const COURSE_LESSON = 'course';
  * Describes pieces of a picture, or messages in flight, by their fields. A string is a regular expression for the whole
  * value. It holds if `count` things fit, or at least one if there is no count.
  */
-export type Look = Readonly<Record<string, string | boolean | number>>;
+export type PicturePattern = Readonly<Record<string, string | boolean | number>>;
 
 /**
  * One thing that happens in a scene: a click such as `Crash n1` or `c1: Append`, a call of the lab's `Cluster`, a wait
  * for something to appear, or the loss of a message.
  */
-export type Step = string | Call | { readonly until: Look } | { readonly drop: Look };
+export type Step = string | Call | { readonly until: PicturePattern } | { readonly drop: PicturePattern };
 
 /** The start of a run. It has the playground's opening, except for what it sets itself. */
 export interface Start extends Partial<Pick<Opening, 'servers' | 'settings' | 'moves'>> {
@@ -46,13 +46,13 @@ export interface Scene {
   /** A new term is written as `*term*`. */
   readonly caption: string;
   /** What to look at. */
-  readonly points?: Look;
+  readonly points?: PicturePattern;
   /** What to click to make the move. It takes the place of `points`. */
-  readonly clicks?: Look;
+  readonly clicks?: PicturePattern;
   /** The label of the reader's move, which the next scene plays. */
   readonly move?: string;
   /** What the caption says about the picture. A test checks it. */
-  readonly claims: readonly Look[];
+  readonly claims: readonly PicturePattern[];
   /** The lab that builds what this scene shows. */
   readonly lab?: string;
 }
@@ -72,7 +72,7 @@ export interface Clip extends Pick<Scene, 'heading' | 'caption' | 'move' | 'lab'
   readonly isNaive: boolean;
   /** True if it doesn't continue the run of the scene before. */
   readonly isNewRun?: boolean;
-  readonly take: Take;
+  readonly take: PlaygroundRun;
   /** Pairs of real and virtual time, in ms. Time passes evenly between them. */
   readonly pace: readonly (readonly [realMs: number, atMs: number])[];
   /** The ids of the pieces or messages that it points at. */
@@ -90,7 +90,7 @@ export interface RecordedLesson {
   readonly clips: readonly Clip[];
   /** The English texts of the lesson and of its pictures. Only the build needs them. */
   readonly texts: readonly string[];
-  readonly phrases: Take['phrases'];
+  readonly phrases: PlaygroundRun['phrases'];
 }
 
 /** Returns the id of a lab's lesson. An optional lab shares that of the lab whose problem it solves again. */

@@ -1,9 +1,9 @@
-import { Reel } from '@lockstep/viewer/page/system';
-import type { Message, Take } from '../playground/take.ts';
-import type { Look } from './lesson.ts';
+import { FilmIndex } from '@lockstep/viewer/page/system';
+import type { Message, PlaygroundRun } from '../playground/take.ts';
+import type { PicturePattern } from './lesson.ts';
 
 /** A piece of a picture, or a message in flight. */
-export interface Thing {
+export interface SceneElement {
   readonly id: string;
 }
 
@@ -12,11 +12,11 @@ const LOSS_MS = 15;
 
 const goneAt = ({ endMs, isLost }: Message): number => endMs + (isLost ? LOSS_MS : 0);
 
-const REELS = new WeakMap<Take, Reel>();
+const REELS = new WeakMap<PlaygroundRun, FilmIndex>();
 
 /** Returns the pieces and the messages in flight at one time. */
-export function thingsAt(take: Take, atMs: number): Thing[] {
-  const reel = REELS.getOrInsertComputed(take, () => new Reel(take.film));
+export function sceneElementsAt(take: PlaygroundRun, atMs: number): SceneElement[] {
+  const reel = REELS.getOrInsertComputed(take, () => new FilmIndex(take.film));
   const flying = take.messages
     .filter((one) => one.atMs <= atMs && atMs < goneAt(one))
     .map((one) => ({ ...one, kind: 'message', label: labelOf(take, one.id) }));
@@ -24,7 +24,7 @@ export function thingsAt(take: Take, atMs: number): Thing[] {
 }
 
 /** Returns what the picture writes on a message. */
-export function labelOf({ film }: Take, id: string): string {
+export function labelOf({ film }: PlaygroundRun, id: string): string {
   return film.labels?.[id] ?? '';
 }
 
@@ -34,7 +34,7 @@ export function fits(pattern: string, text: string): boolean {
 }
 
 /** Returns the things that a look describes. */
-export function find(look: Look, things: readonly Thing[]): Thing[] {
+export function find(look: PicturePattern, things: readonly SceneElement[]): SceneElement[] {
   return things.filter((thing) =>
     Object.entries(look).every(([name, wanted]) => {
       if (name === 'count') return true;
@@ -45,15 +45,15 @@ export function find(look: Look, things: readonly Thing[]): Thing[] {
 }
 
 /** True if a picture has the look. */
-export function holds(look: Look, things: readonly Thing[]): boolean {
+export function holds(look: PicturePattern, things: readonly SceneElement[]): boolean {
   const { length } = find(look, things);
   return look['count'] === undefined ? length > 0 : length === look['count'];
 }
 
 /** Returns the first time from `fromMs` on at which a run has the look. For a message, that is when it's halfway. */
-export function firstTime(take: Take, look: Look, fromMs: number): number | undefined {
+export function firstTime(take: PlaygroundRun, look: PicturePattern, fromMs: number): number | undefined {
   const { film, messages, endMs } = take;
-  const moments: (readonly [atMs: number, look: Look])[] =
+  const moments: (readonly [atMs: number, look: PicturePattern])[] =
     look['kind'] === 'message' && look['count'] !== 0
       ? messages.map(({ id, atMs, endMs: ms }) => [Math.floor((atMs + ms) / 2), { ...look, id }])
       : [fromMs, ...film.frames.map(({ atUs }) => Math.ceil(atUs / 1000)), ...messages.map(goneAt)].map(
@@ -62,5 +62,5 @@ export function firstTime(take: Take, look: Look, fromMs: number): number | unde
   return moments
     .filter(([ms]) => fromMs <= ms && ms <= endMs)
     .sort(([a], [b]) => a - b)
-    .find(([ms, wanted]) => holds(wanted, thingsAt(take, ms)))?.[0];
+    .find(([ms, wanted]) => holds(wanted, sceneElementsAt(take, ms)))?.[0];
 }

@@ -4,12 +4,12 @@ import type { Row } from '@lockstep/simulator/picture';
 import type { Implementation, Lab, RunResult } from '@lockstep/simulator/suite';
 import { runInThisContext } from 'node:vm';
 import type { Guide, Move } from '../playground/guide.ts';
-import { optionsFor, takeOf } from '../playground/play.ts';
-import { dropOf, scriptOf, type Message, type Script, type Take } from '../playground/take.ts';
+import { optionsFor, playgroundRunOf } from '../playground/play.ts';
+import { dropOf, scriptOf, type Message, type Script, type PlaygroundRun } from '../playground/take.ts';
 import { commonAction, offeredAction } from './clicks.ts';
-import { cutOut, paceOf } from './clip.ts';
-import type { Clip, Lesson, Look, Start, Step } from './lesson.ts';
-import { find, firstTime, thingsAt } from './look.ts';
+import { extractClip, paceOf } from './clip.ts';
+import type { Clip, Lesson, PicturePattern, Start, Step } from './lesson.ts';
+import { find, firstTime, sceneElementsAt } from './look.ts';
 
 /** A wait looks this far ahead, and then further. */
 const HORIZONS_MS = [0, 800, 2_400, 8_000];
@@ -17,7 +17,7 @@ const HORIZONS_MS = [0, 800, 2_400, 8_000];
 const MOVE_MS = 3;
 
 /** What a lesson needs besides its lab. */
-export interface Production {
+export interface LessonInputs {
   readonly lesson: Lesson;
   readonly guide: Guide;
   /** The code of each scene that starts a run, and of the lower layers, as CommonJS modules. */
@@ -29,16 +29,16 @@ export interface Production {
 class Run {
   nowMs = 0;
   #script: Script;
-  #take: Take | undefined;
-  readonly #simulate: (script: Script) => Promise<Take>;
+  #take: PlaygroundRun | undefined;
+  readonly #simulate: (script: Script) => Promise<PlaygroundRun>;
 
-  constructor(script: Script, simulate: (script: Script) => Promise<Take>) {
+  constructor(script: Script, simulate: (script: Script) => Promise<PlaygroundRun>) {
     this.#script = script;
     this.#simulate = simulate;
   }
 
   /** Returns a take that reaches at least this far beyond now, unless the run fails. */
-  async take(aheadMs = MOVE_MS): Promise<Take> {
+  async take(aheadMs = MOVE_MS): Promise<PlaygroundRun> {
     if (this.#take !== undefined && this.#script.untilMs >= this.nowMs + aheadMs) return this.#take;
     this.#script = { ...this.#script, untilMs: this.nowMs + Math.max(aheadMs, HORIZONS_MS[1] ?? 0) };
     return (this.#take = await this.#simulate(this.#script));
@@ -50,7 +50,7 @@ class Run {
     if ('until' in step) return this.#wait(step.until);
     if (!('drop' in step)) return this.#move({ call: step });
     const take = await this.take();
-    const [message] = find(step.drop, thingsAt(take, this.nowMs));
+    const [message] = find(step.drop, sceneElementsAt(take, this.nowMs));
     if (message === undefined) throw new Error(`No message fits ${JSON.stringify(step.drop)}.`);
     this.#move(dropOf(take.messages.find(({ id }) => id === message.id) as Message, take));
   }
@@ -61,7 +61,7 @@ class Run {
     this.nowMs += MOVE_MS;
   }
 
-  async #wait(look: Look): Promise<void> {
+  async #wait(look: PicturePattern): Promise<void> {
     for (const aheadMs of HORIZONS_MS) {
       const take = await this.take(aheadMs);
       const atMs = firstTime(take, look, this.nowMs);
@@ -80,8 +80,8 @@ function implementationOf(source: string): Implementation {
 }
 
 /** In a playground, all messages take the same time. In a lesson, they may not. */
-function withArrivals(result: RunResult, script: Script): Take {
-  const take = takeOf(result, script);
+function withArrivals(result: RunResult, script: Script): PlaygroundRun {
+  const take = playgroundRunOf(result, script);
   const delivered = (result.trace ?? []).filter(({ kind }) => kind === 'deliver');
   const arrivals = new Map(delivered.map(({ message, atUs }) => [message, Math.floor(atUs / 1000)]));
   return {
@@ -90,7 +90,7 @@ function withArrivals(result: RunResult, script: Script): Take {
   };
 }
 
-function startRun(lab: Lab, { guide, layers }: Production, start: Start, code: string): Run {
+function startRun(lab: Lab, { guide, layers }: LessonInputs, start: Start, code: string): Run {
   const { servers, settings, moves, ignores } = { ...scriptOf(guide, undefined, 0), ...start };
   const script = { ...scriptOf(guide, undefined, 0), servers, moves, ...(settings && { settings }) };
   const implementation = implementationOf(code);
@@ -101,7 +101,7 @@ function startRun(lab: Lab, { guide, layers }: Production, start: Start, code: s
 }
 
 /** Plays a lesson in the simulator, and cuts out each scene. */
-export async function record(lab: Lab, production: Production): Promise<Clip[]> {
+export async function record(lab: Lab, production: LessonInputs): Promise<Clip[]> {
   const { lesson, guide, codes } = production;
   const clips: Clip[] = [];
   const shows: string[] = [];
@@ -130,8 +130,8 @@ export async function record(lab: Lab, production: Production): Promise<Clip[]> 
       const isNaive = start === undefined ? clips.at(-1)?.isNaive === true : start.bug !== undefined;
       if (!isNaive && whole.verdict.status === 'fail') throw new Error(whole.verdict.message);
       shows.push(...(scene.shows ?? []));
-      const take = cutOut(whole, fromMs, run.nowMs, shows);
-      const things = thingsAt(take, take.endMs);
+      const take = extractClip(whole, fromMs, run.nowMs, shows);
+      const things = sceneElementsAt(take, take.endMs);
       clips.push({
         heading,
         caption,

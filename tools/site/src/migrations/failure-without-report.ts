@@ -1,16 +1,16 @@
-import type { FailureView, WordedFailure } from '@lockstep/viewer/run-view';
+import type { FailureView, LocalizedFailure } from '@lockstep/viewer/run-view';
 
 type BareFailure = Pick<FailureView, 'headline' | 'message' | 'phrase'>;
 
 /** A failure as any earlier site saved it. */
-export type OldFailure = BareFailure | WordedFailure;
+export type OldFailure = BareFailure | LocalizedFailure;
 
 /** The first releases saved only a failure's message. It becomes the summary of a report without evidence. */
-export function withReport(failure: OldFailure): WordedFailure {
+export function withReport(failure: OldFailure): LocalizedFailure {
   return 'report' in failure ? failure : { ...failure, ...wordsOf(failure) };
 }
 
-function wordsOf({ headline, message, phrase }: BareFailure): WordedFailure {
+function wordsOf({ headline, message, phrase }: BareFailure): LocalizedFailure {
   return {
     report: {
       name: headline,

@@ -1,7 +1,7 @@
 /* Up to 1.9.0, a lab had one note with each test's latest result, and another with its ticks. Both become runs. */
 import { fingerprint, type Files } from '@lockstep/handouts/files';
-import { runOfTicks, type StoredRun, type Ticks } from '@lockstep/handouts/progress';
-import { unbegunIn } from '@lockstep/simulator/failure';
+import { runOfTicks, type StoredRun, type PassedIds } from '@lockstep/handouts/progress';
+import { unstartedWorkIn } from '@lockstep/simulator/failure';
 import { withReport, type OldFailure } from './failure-without-report.ts';
 import { isObject, writerOf, type OldNotes, type OldRecord } from './old-record.ts';
 
@@ -23,10 +23,10 @@ export function oldFingerprint(files: Files): string {
 }
 
 /** Returns a workspace's ticks. */
-export function ticksIn(notes: OldNotes, workspace: string): Ticks | undefined {
+export function ticksIn(notes: OldNotes, workspace: string): PassedIds | undefined {
   const note = notes.get(`achieved/${workspace}`);
   const { tests, steps, parts } = isObject(note) ? note : {};
-  return [tests, steps, parts].every(Array.isArray) ? ({ tests, steps, parts } as Ticks) : undefined;
+  return [tests, steps, parts].every(Array.isArray) ? ({ tests, steps, parts } as PassedIds) : undefined;
 }
 
 /** Each result is a record of its own, because an old tab that adds one writes all the others again. */
@@ -57,6 +57,6 @@ function runOf(test: string, result: OldResult, at: number): StoredRun & Pick<Ol
   if (result.failure === undefined) return { ...result, test, at };
   const failure = withReport(result.failure);
   const { verdict } = failure.reported;
-  const isUnbegun = verdict.property === 'not implemented' || unbegunIn(verdict) !== undefined;
+  const isUnbegun = verdict.property === 'not implemented' || unstartedWorkIn(verdict) !== undefined;
   return { ...result, test, at, failure, isUnbegun };
 }

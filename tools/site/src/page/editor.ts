@@ -18,7 +18,7 @@ import { MARK_RUN, runMarks, type RunMarks } from './editor-run.ts';
 import { typeScript, type TypesHost } from './editor-types.ts';
 
 /** The cursor of a file, and the first line in view. Unlike an offset, a line also fits a translated starter. */
-export interface Viewpoint {
+export interface EditorViewState {
   readonly cursor: number;
   readonly top: number;
 }
@@ -30,8 +30,8 @@ export interface EditorHost extends TypesHost {
   /** The student asks for the events of a line. */
   onLine(path: string, line: number): void;
   /** Returns what {@link onMove} last reported for a file, even on an earlier visit. */
-  viewpoint(path: string): Viewpoint | undefined;
-  onMove(path: string, viewpoint: Viewpoint): void;
+  viewpoint(path: string): EditorViewState | undefined;
+  onMove(path: string, viewpoint: EditorViewState): void;
 }
 
 /** Marks a change that came from the page rather than from typing. It's already saved. */

@@ -11,7 +11,7 @@ import { labsInOrder } from './home/lab-order.ts';
 import { Method } from './home/method.tsx';
 import { hasOwnLesson } from './lesson/link.ts';
 import { ChallengeName } from './playground/page.tsx';
-import { hasFirstEvening, headwayIn, useProgressOf } from './progress.ts';
+import { startsWithKvIntro, labProgressOf, useProgressOf } from './progress.ts';
 import { QuestionsLink } from './questions.tsx';
 import { RunDialog } from './reading.tsx';
 
@@ -59,11 +59,11 @@ export function Home({ failure }: { readonly failure: string | undefined }): VNo
 function Pitch(): VNode {
   const { labs } = useSite();
   const first = labs.find(({ id }) => id === 'raft') ?? labs[0];
-  const all = labsInOrder(labs).map(headwayIn);
+  const all = labsInOrder(labs).map(labProgressOf);
   const started = all.filter(({ isStarted }) => isStarted);
   const [latest] = started.filter(({ step }) => step !== undefined).sort((a, b) => b.at - a.at);
   const next = started.length === 0 ? first : all.find(({ isStarted }) => !isStarted)?.lab;
-  const isFirstEvening = started.length === 0 && hasFirstEvening(labs);
+  const isFirstEvening = started.length === 0 && startsWithKvIntro(labs);
   return (
     <div class="pitch">
       <p class="kicker">{say('A hands-on course in TypeScript')}</p>
@@ -151,7 +151,7 @@ function Labs(): VNode {
       <h2>{say('What you build')}</h2>
       {labs.length > 1 && (
         <p class="soft">
-          {hasFirstEvening(labs)
+          {startsWithKvIntro(labs)
             ? say(
                 'Spend your first evening on steps 0.1 to 2.3 of the key/value store, ' +
                   'which need no paper and no Raft. Then we suggest this order.',

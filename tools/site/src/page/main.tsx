@@ -10,10 +10,10 @@ import { SiteContext, useLoaded, useSite } from './context.ts';
 import { Home } from './home.tsx';
 import { hasLesson } from './lesson/link.ts';
 import { Licenses } from './licenses.tsx';
-import { Mounted } from './mounted.tsx';
+import { LazyPage } from './lazy-page.tsx';
 import { PlaygroundPage } from './playground/page.tsx';
 import { Questions, QuestionsLink } from './questions.tsx';
-import { Reading, RunDialog } from './reading.tsx';
+import { HandoutPage, RunDialog } from './reading.tsx';
 import { Waiting } from './run-pane.tsx';
 import { keepScrollPositions } from './scroll.ts';
 import { SharedPage } from './shared.tsx';
@@ -81,7 +81,7 @@ function Route({ hash, file }: { readonly hash: string; readonly file: File | un
   useEffect(() => void (document.title = lab === undefined ? 'Lockstep' : `${lab.title} · Lockstep`), [lab]);
   if (lab !== undefined)
     return (
-      <Mounted<typeof import('./lab/main.tsx')>
+      <LazyPage<typeof import('./lab/main.tsx')>
         key={`${page}/${lab.id}/${question}`}
         name="lab-page.js"
         place={anchor}
@@ -92,7 +92,7 @@ function Route({ hash, file }: { readonly hash: string; readonly file: File | un
   const lesson = name || COURSE_LESSON;
   if (page === 'lesson' && hasLesson(lesson))
     return (
-      <Mounted<typeof import('./lesson/main.tsx')>
+      <LazyPage<typeof import('./lesson/main.tsx')>
         key={page}
         name="lesson-page.js"
         place={hash}
@@ -121,7 +121,7 @@ function DocumentPage({
   const { value, error } = useLoaded(() => loadJson<Document>(`${language}/${name}.json`), []);
   return (
     <main class="home">
-      {value === undefined ? <Waiting error={error} /> : <Reading text={value} anchor={anchor} />}
+      {value === undefined ? <Waiting error={error} /> : <HandoutPage text={value} anchor={anchor} />}
       {value !== undefined && name === SHORT_COURSE && (
         <>
           <Stops />

@@ -1,30 +1,30 @@
 /* Repeats failed seeds and tries new seeds. These runs never change a result or its points. */
 import { SeedTurns, weightOf } from '@lockstep/runs/seeds/time-shares';
 import { say } from '@lockstep/viewer/page/words';
-import type { AskedRun, LabSummary, Outcome, TestSummary } from '../formats.ts';
-import { Runner, stackOf, type Subject } from './runner.ts';
+import type { RequestedRun, LabSummary, Outcome, TestSummary } from '../formats.ts';
+import { Runner, stackOf, type CodeUnderTest } from './runner.ts';
 
 const TURN_MS = 300;
 /** The student may want to go on reading or typing. */
 const WORKERS = 2;
 
 /** The code to run, and who wants the outcomes. */
-export interface RunOrder {
-  readonly subject: Subject;
+export interface RunBatchOptions {
+  readonly subject: CodeUnderTest;
   readonly labs: readonly LabSummary[];
   readonly signal: AbortSignal;
-  readonly onOutcome: (run: AskedRun, outcome: Outcome) => void;
+  readonly onOutcome: (run: RequestedRun, outcome: Outcome) => void;
 }
 
 /** Repeats runs, one after the other. */
-export function repeatRuns(runs: readonly AskedRun[], order: RunOrder): Promise<void> {
+export function repeatRuns(runs: readonly RequestedRun[], order: RunBatchOptions): Promise<void> {
   return withRunner(order, async (runner) => {
     for (const run of runs) order.onOutcome(run, await runner.run(run, false));
   });
 }
 
 /** Tries new seeds as `lockstep test --minutes` does, until the signal aborts or every test has failed. */
-export async function tryNewSeeds(tests: readonly TestSummary[], order: RunOrder): Promise<void> {
+export async function tryNewSeeds(tests: readonly TestSummary[], order: RunBatchOptions): Promise<void> {
   const turns = new SeedTurns(100_000 + Math.floor(Math.random() * 8_900_000), TURN_MS);
   const probes = tests.map((test) => ({ test, runs: 0, spentMs: 0, weight: weightOf(test) }));
   const work = (runner: Runner): Promise<boolean> =>
@@ -49,7 +49,7 @@ export async function tryNewSeeds(tests: readonly TestSummary[], order: RunOrder
 }
 
 async function withRunner(
-  { subject, labs, signal }: RunOrder,
+  { subject, labs, signal }: RunBatchOptions,
   work: (runner: Runner) => Promise<unknown>,
 ): Promise<void> {
   using runner = new Runner(subject.lab, await stackOf(subject, labs, say('your code')));

@@ -5,7 +5,7 @@ import {
   stepsNeededBy,
   type Plan,
   type Progress,
-  type Tested,
+  type CodeVersion,
 } from '@lockstep/handouts/progress';
 import { findStep } from '@lockstep/handouts/steps';
 import { partOfTest } from '@lockstep/runs/points/deductions';
@@ -24,7 +24,7 @@ export interface LastPlace {
 }
 
 /** A lab's progress, as the front page shows it. */
-export interface Headway {
+export interface LabProgress {
   readonly lab: LabSummary;
   readonly progress: Progress;
   /** True if the student has changed the code or passed a test. */
@@ -38,7 +38,7 @@ export interface Headway {
 }
 
 /** Returns how far the student is in a lab. */
-export function headwayIn(lab: LabSummary): Headway {
+export function labProgressOf(lab: LabSummary): LabProgress {
   const progress = progressIn(lab, lab.id, planOf(lab));
   const head = WORKSPACES.head(lab.id);
   const opened = findStep(lab.steps, lastPlaceIn(lab.id)?.step)?.id;
@@ -92,7 +92,7 @@ export function ownLayers(lab: LabSummary, isOnOwn: boolean): { id: string; work
 }
 
 /** Returns the fingerprint of the student's own lower layers, as they are now. */
-export function layersNow(lab: LabSummary, isOnOwn: boolean): Tested['layers'] {
+export function layersNow(lab: LabSummary, isOnOwn: boolean): CodeVersion['layers'] {
   const codes = ownLayers(lab, isOnOwn).map(({ workspace }) => WORKSPACES.head(workspace)?.code ?? 'starter');
   return codes.length === 0 ? undefined : codes.map(solutionOf).join();
 }
@@ -119,6 +119,6 @@ export function shownPoints(points: number): number {
 }
 
 /** Newcomers start with the first steps of `kv`, unless a teacher has left that lab out or has set assignments. */
-export function hasFirstEvening(labs: readonly LabSummary[]): boolean {
+export function startsWithKvIntro(labs: readonly LabSummary[]): boolean {
   return labs.some(({ id, assignments }) => id === 'kv' && assignments === undefined);
 }

@@ -15,7 +15,7 @@ interface Props {
 }
 
 /** A page of a handout, or the course page, with the buttons that stand for its commands. */
-export function Reading({ text, anchor, onButton }: Props): VNode {
+export function HandoutPage({ text, anchor, onButton }: Props): VNode {
   const { show } = useSite();
   const article = useRef<HTMLElement>(null);
   useEffect(() => {

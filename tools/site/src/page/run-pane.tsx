@@ -3,19 +3,19 @@ import type { RunView } from '@lockstep/viewer/run-view';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { messageOf, remote, serve } from '../channel.ts';
-import type { AskedRun, Outcome } from '../formats.ts';
+import type { RequestedRun, Outcome } from '../formats.ts';
 import type { SharedRun } from '../shared-run.ts';
 import { download, loadFormats, loadText } from './assets.ts';
 import { loadTranslator, useLoaded, useSite } from './context.ts';
-import { Runner, stackOf, type Subject } from './runner.ts';
+import { Runner, stackOf, type CodeUnderTest } from './runner.ts';
 import { startSandbox } from './sandbox.ts';
 import type { ViewerEvents, ViewerFrame, ViewerHost } from './viewer.ts';
 import { say } from '@lockstep/viewer/page/words';
 
 /** The runs to choose from. The pane shows the first that fails, or the first one if all pass. */
-export interface Wanted {
-  readonly subject: Subject;
-  readonly runs: readonly AskedRun[];
+export interface RunCandidates {
+  readonly subject: CodeUnderTest;
+  readonly runs: readonly RequestedRun[];
   /** The name of the code, if it isn't a reference. */
   readonly name?: string;
   /** The run's trace hash on the machine of the person who shared it. */
@@ -29,14 +29,14 @@ export interface EditorLink extends ViewerEvents {
 }
 
 /** A run as it is on the screen, with all "what if" changes. */
-type Current = AskedRun & { readonly traceHash: string };
+type Current = RequestedRun & { readonly traceHash: string };
 
 /** Records a run and shows its page, with controls for "what if" changes and for sharing. */
 export function RunPane({
   wanted,
   editor,
 }: {
-  readonly wanted: Wanted;
+  readonly wanted: RunCandidates;
   readonly editor?: EditorLink;
 }): VNode {
   const { labs } = useSite();
@@ -48,7 +48,7 @@ export function RunPane({
     closing.current.signal.throwIfAborted();
     closing.current.signal.addEventListener('abort', () => runner.close());
     const asked = await firstFailing(runner, wanted.runs);
-    const record = async (changes: AskedRun['overrides']): Promise<Outcome & { view: RunView }> => {
+    const record = async (changes: RequestedRun['overrides']): Promise<Outcome & { view: RunView }> => {
       const changed = { ...asked, overrides: changes ?? { ...asked.overrides } };
       const { view, ...outcome } = await runner.recordWithLines(changed);
       if (view === undefined) throw new Error(say('The run left no recording.'));
@@ -63,7 +63,7 @@ export function RunPane({
       view,
       formats,
       isChanged,
-      rerun: async (changes: AskedRun['overrides']) => (await record(changes)).view,
+      rerun: async (changes: RequestedRun['overrides']) => (await record(changes)).view,
     };
   }, []);
   if (value === undefined) return <Waiting error={error} />;
@@ -82,7 +82,7 @@ export function RunPane({
   );
 }
 
-async function firstFailing(runner: Runner, runs: readonly AskedRun[]): Promise<AskedRun> {
+async function firstFailing(runner: Runner, runs: readonly RequestedRun[]): Promise<RequestedRun> {
   const [first] = runs;
   if (first === undefined) throw new Error('no run is asked for');
   if (runs.length === 1) return first;
@@ -142,7 +142,7 @@ export function Viewer({
 }
 
 interface ShareProps {
-  readonly subject: Subject;
+  readonly subject: CodeUnderTest;
   readonly current: Current;
   readonly formats: Awaited<ReturnType<typeof loadFormats>>;
 }

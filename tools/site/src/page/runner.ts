@@ -5,7 +5,7 @@ import { mayImportModule } from '@lockstep/runner/modules';
 import {
   MODULES_ASSET,
   referenceAsset,
-  type AskedRun,
+  type RequestedRun,
   type Code,
   type LabSummary,
   type Outcome,
@@ -19,7 +19,7 @@ import { startSandbox, type Sandbox } from './sandbox.ts';
 import { say } from '@lockstep/viewer/page/words';
 
 /** The code to run. It's either a student's files or our reference, optionally with a bug. */
-export interface Subject {
+export interface CodeUnderTest {
   readonly lab: string;
   readonly files?: Files | undefined;
   readonly bug?: string | undefined;
@@ -51,14 +51,18 @@ export function loadCompiler(): Promise<Remote<Compiler>> {
 }
 
 /** Most code imports no module, and then doesn't wait for their sources. */
-async function loadModulesFor({ files = {}, layers = {} }: Subject): Promise<void> {
+async function loadModulesFor({ files = {}, layers = {} }: CodeUnderTest): Promise<void> {
   if (![files, ...Object.values(layers)].flatMap((own) => Object.values(own)).some(mayImportModule)) return;
   const [loaded, sources] = await Promise.all([loadCompiler(), loadJson<Files>(MODULES_ASSET)]);
   await loaded.useModules(sources);
 }
 
 /** Compiles or loads the subject's code and its lower layers. Rejects with a message for the user. */
-export async function stackOf(subject: Subject, labs: readonly LabSummary[], name: string): Promise<Stack> {
+export async function stackOf(
+  subject: CodeUnderTest,
+  labs: readonly LabSummary[],
+  name: string,
+): Promise<Stack> {
   const labOf = (id: string): LabSummary => {
     const lab = labs.find((one) => one.id === id);
     if (lab === undefined) throw new Error(say("This site doesn't have {1}.", id));
@@ -118,7 +122,7 @@ export class Runner {
   }
 
   /** Rejects if the worker stops responding, or if the runner is closed during the run. */
-  run(asked: AskedRun, record: boolean, traced?: Code): Promise<Outcome> {
+  run(asked: RequestedRun, record: boolean, traced?: Code): Promise<Outcome> {
     return this.#enqueue(asked.test, async (worker) => {
       const outcome = await worker.run(asked, record, traced);
       if (outcome.isFatal === true) this.#discard();
@@ -132,7 +136,7 @@ export class Runner {
   }
 
   /** Records a run with the student's lines, unless the run hangs or the inserted calls change it. */
-  async recordWithLines(asked: AskedRun, unrecorded?: Outcome): Promise<Outcome> {
+  async recordWithLines(asked: RequestedRun, unrecorded?: Outcome): Promise<Outcome> {
     const { name, files, entry } = this.#stack.implementation;
     if (files === undefined) return this.run(asked, true);
     this.#traced ??= loadCompiler().then((loaded) => loaded.compile(name, files, entry, true));

@@ -1,17 +1,17 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { SHORT_COURSE } from '@lockstep/handouts/course';
-import { stopId, type LabSummary, type Stop } from '../formats.ts';
+import { stopId, type LabSummary, type CourseStop } from '../formats.ts';
 import { useSite } from './context.ts';
 import { isStepDone, useProgressOf } from './progress.ts';
 
 /** True if a stop has its tick. */
-export function hasPassed({ lab, step }: Stop, labs: readonly LabSummary[]): boolean {
+export function hasPassed({ lab, step }: CourseStop, labs: readonly LabSummary[]): boolean {
   return labs.some((one) => one.id === lab && isStepDone(one, step, stopId(lab)));
 }
 
 /** The address of a stop's step. */
-export function hrefOfStop({ lab, step }: Stop): string {
+export function hrefOfStop({ lab, step }: CourseStop): string {
   return `#/${SHORT_COURSE}/${lab}/step-${step}`;
 }
 

@@ -1,8 +1,8 @@
 import type { FailureView } from '@lockstep/viewer/run-view';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { messageOf } from '../channel.ts';
-import type { AskedRun, LabSummary, Outcome, Part } from '../formats.ts';
-import { Runner, stackOf, type Subject } from './runner.ts';
+import type { RequestedRun, LabSummary, Outcome, Part } from '../formats.ts';
+import { Runner, stackOf, type CodeUnderTest } from './runner.ts';
 import { runsLeft } from './runs-left.ts';
 import { say } from '@lockstep/viewer/page/words';
 
@@ -14,7 +14,7 @@ const MAX_EXPLAINED = 4;
 /** The state of the tests after the student presses "Run tests". */
 export interface TestRun {
   /** The code as it was when the tests started. */
-  readonly subject: Subject;
+  readonly subject: CodeUnderTest;
   readonly parts: readonly Part[];
   readonly seeds: number;
   /** The only seed, if the student chose one. Otherwise the seeds count from 1. */
@@ -30,7 +30,7 @@ export interface TestRun {
 }
 
 /** How to run the tests. */
-export interface Order {
+export interface TestRequest {
   /** Runs only this seed. */
   readonly seed?: string | undefined;
   /** The tests to start with. */
@@ -42,10 +42,10 @@ export interface Testing {
   readonly run: TestRun | undefined;
   /** Resolves with the finished run, or with `undefined` if a newer one replaced it. */
   start(
-    subject: Subject,
+    subject: CodeUnderTest,
     parts: readonly Part[] | Promise<readonly Part[]>,
     seeds: number,
-    order?: Order,
+    order?: TestRequest,
   ): Promise<TestRun | undefined>;
   stop(): void;
 }
@@ -128,7 +128,7 @@ export function firstFailure(outcomes: readonly Outcome[] = []): number {
  * Returns the first failing run in the handout's order. Returns nothing if the run failed in code that isn't written
  * yet. In that case the handout is more useful than a timeline.
  */
-export function failureToShow({ parts, outcomes, seed }: TestRun): AskedRun | undefined {
+export function failureToShow({ parts, outcomes, seed }: TestRun): RequestedRun | undefined {
   for (const { id: test } of parts.flatMap(({ tests }) => tests)) {
     const index = firstFailure(outcomes.get(test));
     const verdict = outcomes.get(test)?.[index]?.verdict;

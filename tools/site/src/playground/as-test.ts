@@ -1,7 +1,7 @@
 import type { Action, Call } from '@lockstep/simulator/picture';
 import { say } from '@lockstep/viewer/page/words';
 import type { Guide } from './guide.ts';
-import { stepsOf, type Played, type Step } from './steps.ts';
+import { stepsOf, type PlayedRun, type Step } from './steps.ts';
 import type { Script } from './take.ts';
 
 /** Returns the script to save. It has every move, and lasts as long as the player has watched. */
@@ -18,7 +18,7 @@ export function asTest(
   title: string,
   script: Script,
   { checks }: Pick<Guide, 'checks'>,
-  take?: Played,
+  take?: PlayedRun,
 ): string {
   const { servers, settings = {}, latencyMs } = script;
   const steps = stepsOf(script, take);

@@ -1,11 +1,11 @@
-import type { News } from '@lockstep/simulator/picture';
+import type { PlaygroundNotice } from '@lockstep/simulator/picture';
 import { say } from '@lockstep/viewer/page/words';
 import type { Move } from './guide.ts';
-import type { Take } from './take.ts';
+import type { PlaygroundRun } from './take.ts';
 
 /** Describes a run in the reader's language, in the order of time. The player's moves have the tone `active`. */
-export function linesOf({ moves, news, endMs }: Take): News[] {
-  const made = moves.flatMap((move): News[] => {
+export function linesOf({ moves, news, endMs }: PlaygroundRun): PlaygroundNotice[] {
+  const made = moves.flatMap((move): PlaygroundNotice[] => {
     const text = describeMove(move);
     return text === undefined ? [] : [{ atMs: move.atMs, text, tone: 'active' }];
   });
@@ -15,7 +15,7 @@ export function linesOf({ moves, news, endMs }: Take): News[] {
 }
 
 /** Returns the time at which "Next event" stops. */
-export function nextEventMs(lines: readonly News[], nowMs: number, endMs: number): number {
+export function nextEventMs(lines: readonly PlaygroundNotice[], nowMs: number, endMs: number): number {
   return lines.find(({ atMs }) => atMs > nowMs)?.atMs ?? Math.min(nowMs + 100, endMs);
 }
 

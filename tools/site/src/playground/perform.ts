@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Call } from '@lockstep/simulator/picture';
 import type { ScriptWorld } from '@lockstep/simulator/suite';
-import { inOrderOfCalls, LOOK_MS, type Happening, type Script } from './take.ts';
+import { inOrderOfCalls, POLL_MS, type PlaygroundEvent, type Script } from './take.ts';
 
 /** The part of a lab's `Cluster` that we use ourselves. */
 interface Cluster {
@@ -12,7 +12,7 @@ interface Cluster {
 }
 
 /** Makes a script's moves on a lab's cluster, and adds what happens to `happenings`. */
-export async function perform(given: unknown, script: Script, happenings: Happening[]): Promise<void> {
+export async function perform(given: unknown, script: Script, happenings: PlaygroundEvent[]): Promise<void> {
   const cluster = given as Cluster;
   const { world } = cluster;
   let known: string[] = [];
@@ -31,12 +31,12 @@ export async function perform(given: unknown, script: Script, happenings: Happen
     }
     known = all.map((one) => JSON.stringify(one));
   };
-  const note = (kind: Exclude<Happening['kind'], 'milestone'>, move: number): void => {
+  const note = (kind: Exclude<PlaygroundEvent['kind'], 'milestone'>, move: number): void => {
     look();
     happenings.push({ atMs: world.now, kind, move, deposed: leaders.slice(0, -1) });
   };
   const wait = async (untilMs: number): Promise<void> => {
-    for (; world.now < untilMs; look()) await cluster.sleepUntil(Math.min(untilMs, world.now + LOOK_MS));
+    for (; world.now < untilMs; look()) await cluster.sleepUntil(Math.min(untilMs, world.now + POLL_MS));
   };
   const targets = new Map<string, unknown>();
   for (const { atMs, call, via, move } of inOrderOfCalls(

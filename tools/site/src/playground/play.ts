@@ -3,9 +3,9 @@ import { uniformDelay } from '@lockstep/simulator/faults';
 import { defineLab, OWN_PART } from '@lockstep/simulator/suite';
 import type { Lab, RunOptions, RunResult } from '@lockstep/simulator/suite';
 import { readMessage, type StateChange, type TraceEvent } from '@lockstep/simulator/trace';
-import { wordedFailure } from '@lockstep/viewer/view-of';
+import { localizedFailure } from '@lockstep/viewer/view-of';
 import { perform } from './perform.ts';
-import type { Countdown, Happening, Message, Script, Take } from './take.ts';
+import type { Countdown, PlaygroundEvent, Message, Script, PlaygroundRun } from './take.ts';
 
 /** Several times what correct code needs in the longest run. The page couldn't draw a message storm. */
 const BUDGET = { messages: 15_000, events: 300_000 };
@@ -27,8 +27,8 @@ export function optionsFor(own: Lab, script: Script): Omit<RunOptions, 'implemen
     budget: BUDGET,
     network: () => uniformDelay(latencyMs, latencyMs),
     // A result contains the run's plan, so this list comes back with it.
-    plan: (): Happening[] => [],
-    run: (cluster: unknown, plan: unknown) => perform(cluster, script, plan as Happening[]),
+    plan: (): PlaygroundEvent[] => [],
+    run: (cluster: unknown, plan: unknown) => perform(cluster, script, plan as PlaygroundEvent[]),
   };
   const lab = defineLab({
     ...own,
@@ -47,7 +47,7 @@ export function optionsFor(own: Lab, script: Script): Omit<RunOptions, 'implemen
 }
 
 /** Converts the result of a run. One that hangs has no pictures. */
-export function takeOf(result: RunResult, script: Script): Take {
+export function playgroundRunOf(result: RunResult, script: Script): PlaygroundRun {
   const { verdict, trace = [], states = [], story = { news: [], goals: {} } } = result;
   const { film = { width: 440, height: 400, frames: [], isSampled: false } } = result;
   const hasTimers = film.frames.some(({ parts }) =>
@@ -58,12 +58,12 @@ export function takeOf(result: RunResult, script: Script): Take {
     ...story,
     endMs: verdict.status === 'fail' ? Math.ceil(failedAtMs(verdict, script)) : script.untilMs,
     moves: script.moves,
-    happenings: Array.isArray(result.plan) ? (result.plan as Happening[]) : [],
+    happenings: Array.isArray(result.plan) ? (result.plan as PlaygroundEvent[]) : [],
     film,
     messages: messagesIn(trace, script),
     timers: hasTimers ? countdownsIn(states) : [],
     verdict,
-    ...(verdict.status === 'fail' && { failure: wordedFailure(verdict, result.seed) }),
+    ...(verdict.status === 'fail' && { failure: localizedFailure(verdict, result.seed) }),
     phrases: (result.phrases ?? []).filter(([text]) => texts.has(text)),
   };
 }

@@ -1,6 +1,13 @@
 /* Describes a run by what happened in it, so that a test can repeat it on another design. */
 import type { Action, Call } from '@lockstep/simulator/picture';
-import { LEEWAY_MS, LOOK_MS, type Happening, type Message, type Script, type Take } from './take.ts';
+import {
+  LEEWAY_MS,
+  POLL_MS,
+  type PlaygroundEvent,
+  type Message,
+  type Script,
+  type PlaygroundRun,
+} from './take.ts';
 
 /** A shorter pause after a milestone is the player's reaction time. A longer one is part of the scenario. */
 const REACTION_MS = 100;
@@ -8,7 +15,7 @@ const REACTION_MS = 100;
 const TOKEN = /<\w+>/;
 
 /** What a saved test needs of the run that the player saw. */
-export type Played = Pick<Take, 'happenings' | 'messages' | 'verdict'>;
+export type PlayedRun = Pick<PlaygroundRun, 'happenings' | 'messages' | 'verdict'>;
 
 /** The calls that the picture itself offers. They take no time. */
 const FAULTS = ['crash', 'restart', 'cutLink', 'mendLink'];
@@ -30,19 +37,19 @@ export type Step =
     };
 
 /** Returns the steps that repeat a script. Each move waits for the milestones and results that came before it. */
-export function stepsOf(script: Script, take: Played | undefined): Step[] {
+export function stepsOf(script: Script, take: PlayedRun | undefined): Step[] {
   const { moves, untilMs } = script;
   const all = happeningsOf(script, take);
-  const messageOf = (one: Happening | undefined): Message | undefined =>
+  const messageOf = (one: PlaygroundEvent | undefined): Message | undefined =>
     one?.kind === 'returned'
       ? take?.messages.find(({ id }) => id === moves[one.move]?.message?.id)
       : undefined;
-  const isMove = (one: Happening): boolean =>
+  const isMove = (one: PlaygroundEvent): boolean =>
     one.kind === 'made' || one.kind === 'begun' || messageOf(one) !== undefined;
   // In a run that fails, the bug may have caused whatever followed the last move.
   const shown = take?.verdict.status === 'pass' ? all : all.slice(0, all.findLastIndex(isMove) + 1);
   const steps: Step[] = [];
-  let before: Happening | undefined;
+  let before: PlaygroundEvent | undefined;
   const pauseUntil = (
     atMs: number,
     leastMs = before === undefined || isMove(before) ? 1 : REACTION_MS,
@@ -59,7 +66,7 @@ export function stepsOf(script: Script, take: Played | undefined): Step[] {
       continue;
     }
     if (message !== undefined) {
-      const sinceMs = (before?.atMs ?? 0) - (before?.kind === 'milestone' ? LOOK_MS : 0);
+      const sinceMs = (before?.atMs ?? 0) - (before?.kind === 'milestone' ? POLL_MS : 0);
       const isFirst = !take?.messages.some((other) => precedes(other, message) && other.atMs >= sinceMs);
       const [method, value] = before?.kind === 'milestone' && isFirst ? before.call : [];
       const after = method === 'committed' && typeof value === 'string' ? value : undefined;
@@ -77,10 +84,10 @@ export function stepsOf(script: Script, take: Played | undefined): Step[] {
       if (one.kind === 'returned') steps.push({ kind: isInline ? 'run' : 'wait', action });
       else if (!isSuperseded) steps.push({ kind: 'await', action });
       // A call that returns at once is no milestone, so the pause after it counts in full.
-      if (isInline && one.atMs - (before?.atMs ?? 0) < LOOK_MS) continue;
+      if (isInline && one.atMs - (before?.atMs ?? 0) < POLL_MS) continue;
     } else {
       const isRepeated = last?.kind === 'call' && last.action.call[0] === action.call[0];
-      pauseUntil(one.atMs, isRepeated ? LOOK_MS : undefined);
+      pauseUntil(one.atMs, isRepeated ? POLL_MS : undefined);
       steps.push(moveStep(action, one.kind));
       for (const call of steeringOf(one, all[i + 1], moves[one.move]?.via?.[1], take))
         steps.push({ kind: 'await', action: { call } });
@@ -91,7 +98,7 @@ export function stepsOf(script: Script, take: Played | undefined): Step[] {
   return hurried(steps);
 }
 
-function moveStep(action: Action<string>, kind: Happening['kind']): Step {
+function moveStep(action: Action<string>, kind: PlaygroundEvent['kind']): Step {
   if (action.call[0] !== 'drop') return { kind: kind === 'made' ? 'call' : 'start', action };
   // The run never got to this drop, so only the call describes its message.
   const { from, to, reply } = action.call[1] as Pick<Message, 'from' | 'to'> & { readonly reply?: string };
@@ -100,7 +107,7 @@ function moveStep(action: Action<string>, kind: Happening['kind']): Step {
 }
 
 /** A drop happens when its message is sent. If the run never got to a move, only the move's time is known. */
-function happeningsOf({ moves, untilMs }: Script, take: Played | undefined): Happening[] {
+function happeningsOf({ moves, untilMs }: Script, take: PlayedRun | undefined): PlaygroundEvent[] {
   const seen = (take?.happenings ?? []).filter((one) => {
     if (one.kind === 'milestone') return one.atMs <= untilMs;
     const move = moves[one.move];
@@ -108,7 +115,7 @@ function happeningsOf({ moves, untilMs }: Script, take: Played | undefined): Hap
       one.atMs <= untilMs && move !== undefined && (move.message === undefined || one.kind === 'returned')
     );
   });
-  const missed = moves.flatMap(({ atMs, call, message }, move): Happening[] => {
+  const missed = moves.flatMap(({ atMs, call, message }, move): PlaygroundEvent[] => {
     if (seen.some((one) => one.kind !== 'milestone' && one.move === move)) return [];
     if (message !== undefined || FAULTS.includes(call[0]))
       return [{ kind: 'made', move, atMs: message?.sinceMs ?? atMs }];
@@ -122,10 +129,10 @@ function happeningsOf({ moves, untilMs }: Script, take: Played | undefined): Hap
 
 /** Returns the call that sends an operation to a deposed leader, if that is where it went. */
 function steeringOf(
-  begun: Happening,
-  next: Happening | undefined,
+  begun: PlaygroundEvent,
+  next: PlaygroundEvent | undefined,
   client: unknown,
-  take: Played | undefined,
+  take: PlayedRun | undefined,
 ): Call[] {
   // A message's time is rounded down.
   const isDuring = (atMs: number): boolean => atMs + 1 >= begun.atMs && atMs < (next?.atMs ?? Infinity);
@@ -148,7 +155,7 @@ function hurried(steps: readonly Step[]): Step[] {
 }
 
 /** Returns a token if this is the first reply since a request carried it. Designs differ in what they send earlier. */
-function tokenAnsweredBy(reply: Message, take: Played | undefined, sinceMs: number): string | undefined {
+function tokenAnsweredBy(reply: Message, take: PlayedRun | undefined, sinceMs: number): string | undefined {
   const earlier = take?.messages.filter(({ atMs }) => atMs >= sinceMs && atMs < reply.atMs) ?? [];
   const request = earlier.find(
     ({ from, to, body }) => from === reply.to && to === reply.from && TOKEN.test(body),

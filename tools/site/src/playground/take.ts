@@ -3,7 +3,7 @@ import type { Call, Film, Story } from '@lockstep/simulator/picture';
 import type { Verdict } from '@lockstep/simulator/suite';
 import type { PhraseOfText } from '@lockstep/simulator/trace';
 import type { Challenge, Guide, MessageKind, Move, Opening } from './guide.ts';
-import type { WordedFailure } from '@lockstep/viewer/run-view';
+import type { LocalizedFailure } from '@lockstep/viewer/run-view';
 
 /* What the playground asks of the simulator, and what it gets back. All times are virtual, in ms. */
 
@@ -43,7 +43,7 @@ export interface Countdown {
  * A milestone of the run, or news of a move by its index. A move that takes time is `begun`; any other is `made`. A
  * move is `uncertain` if it was rejected, or if correct code may never answer it.
  */
-export type Happening = { readonly atMs: number } & (
+export type PlaygroundEvent = { readonly atMs: number } & (
   | { readonly kind: 'milestone'; readonly call: Call }
   | {
       readonly kind: 'made' | 'begun' | 'returned' | 'uncertain';
@@ -54,16 +54,16 @@ export type Happening = { readonly atMs: number } & (
 );
 
 /** One run of the playground. Each list is in the order of time. */
-export interface Take extends Story {
+export interface PlaygroundRun extends Story {
   readonly endMs: number;
   readonly moves: readonly Move[];
   /** Recordings leave these out. */
-  readonly happenings?: readonly Happening[] | undefined;
+  readonly happenings?: readonly PlaygroundEvent[] | undefined;
   readonly film: Film;
   readonly messages: readonly Message[];
   readonly timers: readonly Countdown[];
   readonly verdict: Verdict;
-  readonly failure?: WordedFailure | undefined;
+  readonly failure?: LocalizedFailure | undefined;
   /** The texts as data, for translation. */
   readonly phrases: readonly PhraseOfText[];
 }
@@ -78,7 +78,7 @@ export function scriptOf(guide: Guide, challenge: Challenge | undefined, untilMs
 /** Returns the time at which a run meets a challenge, if it does. */
 export function solvedAt(
   { id, breaks = [] }: Challenge,
-  { goals, verdict, endMs }: Take,
+  { goals, verdict, endMs }: PlaygroundRun,
 ): number | undefined {
   return goals[id] ?? (verdict.status === 'fail' && breaks.includes(verdict.property) ? endMs : undefined);
 }
@@ -96,13 +96,13 @@ export function shortMethod({ method }: Message): string {
 }
 
 /** How often a run looks for new milestones. */
-export const LOOK_MS = 10;
+export const POLL_MS = 10;
 
 /** A drop begins to watch for its message at most this long before the message is sent. */
 export const LEEWAY_MS = 30;
 
 /** Returns the move that drops a message. */
-export function dropOf(message: Message, { messages }: Take): Omit<Move, 'atMs'> {
+export function dropOf(message: Message, { messages }: PlaygroundRun): Omit<Move, 'atMs'> {
   const { id, from, to, atMs, method, isReply } = message;
   const alike = messages.filter(
     (one) => one.from === from && one.to === to && one.method === method && one.isReply === isReply,

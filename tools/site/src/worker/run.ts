@@ -11,10 +11,10 @@ import {
 } from '@lockstep/simulator/suite';
 import { thinningFor } from '@lockstep/simulator/trace';
 import type { RunView } from '@lockstep/viewer/run-view';
-import { viewOf, wordedFailure } from '@lockstep/viewer/view-of';
+import { viewOf, localizedFailure } from '@lockstep/viewer/view-of';
 import { serve } from '../channel.ts';
-import type { AskedRun, Code, Outcome, Stack, TestSummary } from '../formats.ts';
-import { optionsFor, takeOf } from '../playground/play.ts';
+import type { RequestedRun, Code, Outcome, Stack, TestSummary } from '../formats.ts';
+import { optionsFor, playgroundRunOf } from '../playground/play.ts';
 import { implementationOf } from './implementation.ts';
 import { loadOwnTests, type OwnTests } from './own-tests.ts';
 import { onConnect } from './platform.ts';
@@ -25,7 +25,7 @@ export interface LabWorker {
   /** Sets the code for all later runs. */
   load(stack: Stack): void;
   /** @param traced the same implementation, compiled to report its lines. */
-  run(asked: AskedRun, record: boolean, traced?: Code): Outcome;
+  run(asked: RequestedRun, record: boolean, traced?: Code): Outcome;
   /** Lists the student's own tests. */
   ownTests(): TestSummary[];
 }
@@ -46,14 +46,19 @@ export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
     let loaded: ReturnType<typeof loadStack> | undefined;
     let tests: Stack['tests'];
     let ownTests: OwnTests | undefined;
-    let script: AskedRun['script'];
+    let script: RequestedRun['script'];
     /** Why a layer that the run has asked for doesn't compile. The run then says nothing about this lab's code. */
     let unusable: string | undefined;
     const outcomeOf = (row: RunResult): Outcome => {
       if (unusable !== undefined) throw new Error(unusable);
       return script === undefined
         ? describe(lab, row, loaded?.implementation.name ?? '')
-        : { verdict: row.verdict, traceHash: row.traceHash, unreached: [], take: takeOf(row, script) };
+        : {
+            verdict: row.verdict,
+            traceHash: row.traceHash,
+            unreached: [],
+            take: playgroundRunOf(row, script),
+          };
     };
     const watchdog = new Watchdog(
       (row) => answerNow({ ...outcomeOf(row), isFatal: true }),
@@ -144,7 +149,7 @@ function describe(lab: Lab, row: RunResult, name: string): Outcome {
     ...(verdict.status === 'fail' && {
       headline: headline(verdict),
       events: row.counters.events,
-      failure: wordedFailure(verdict, row.seed),
+      failure: localizedFailure(verdict, row.seed),
     }),
     traceHash,
     unreached,

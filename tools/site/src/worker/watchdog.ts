@@ -1,6 +1,6 @@
 import { broken, failedRow, overrunViolation, STEP_BUDGET, StepCounter } from '@lockstep/runner/browser';
 import type { RunOptions, RunPosition, RunResult, Violation } from '@lockstep/simulator/suite';
-import type { AskedRun } from '../formats.ts';
+import type { RequestedRun } from '../formats.ts';
 import { WorkClock } from '../work-clock.ts';
 import { realNow } from './platform.ts';
 
@@ -35,7 +35,7 @@ export class Watchdog {
   readonly #report: (row: RunResult) => void;
   readonly #beat: () => void;
   readonly #stacks: ((error: unknown) => string)[] = [];
-  #slice: { readonly run: AskedRun; readonly position: () => RunPosition } | undefined;
+  #slice: { readonly run: RequestedRun; readonly position: () => RunPosition } | undefined;
   #beatAtMs = 0;
   #asked = 0;
   #readMs = 0;
@@ -63,7 +63,7 @@ export class Watchdog {
   }
 
   /** Starts to watch a run, and returns the options to pass to it. */
-  begin(run: AskedRun): Pick<RunOptions, 'guard' | 'afterEvent' | 'onNodeLook'> {
+  begin(run: RequestedRun): Pick<RunOptions, 'guard' | 'afterEvent' | 'onNodeLook'> {
     this.#clock.skip();
     this.counter.beginRun(STEP_BUDGET);
     return {

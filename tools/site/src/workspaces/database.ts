@@ -86,19 +86,22 @@ export function sameSolution(workspace: string, code: string): IDBKeyRange {
 }
 
 /** A piece of what a tab mirrors. After a write, all tabs read the pieces that it has changed. */
-export type Piece =
+export type MirrorKey =
   | readonly [kind: 'head' | 'summary', workspace: string]
   | readonly [kind: 'field', name: string, field: string];
 
 /** The stored values of some pieces. */
-export interface Reading {
+export interface StoredValues {
   readonly heads: ReadonlyMap<string, Head & { readonly runs: readonly RunRecord[] }>;
   readonly summaries: ReadonlyMap<string, readonly RunRecord[]>;
   readonly fields: readonly Field[];
 }
 
 /** Reads these pieces, or all of them, in one transaction. */
-export async function readPieces(database: Database, pieces: readonly Piece[] | 'all'): Promise<Reading> {
+export async function readMirrorValues(
+  database: Database,
+  pieces: readonly MirrorKey[] | 'all',
+): Promise<StoredValues> {
   const transaction = database.transaction(STORES);
   const workspacesWith = async (kind: 'head' | 'summary', store: 'heads' | 'summaries'): Promise<string[]> =>
     pieces === 'all'

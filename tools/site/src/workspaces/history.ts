@@ -80,7 +80,7 @@ export function continues(edit: Edit & Stamp, version: Version): boolean {
 }
 
 /** Lists the drafts to delete. All of the last hour stay, then the last of each hour for a day, then of each day. */
-export function thinnedOut(drafts: readonly Version[], now: number): Version[] {
+export function draftsToPrune(drafts: readonly Version[], now: number): Version[] {
   const periods = new Set<string>();
   return newestFirst(drafts).filter(({ at }) => {
     if (now - at < HOUR_MS) return false;

@@ -1,7 +1,7 @@
 /* What a tab knows without waiting: the pieces that it has read, with its waiting changes on top. */
 import type { StoredRun } from '@lockstep/handouts/progress';
 import { becomesHead, inOrder, recordsOf, type Change, type RunRecord } from './changes.ts';
-import type { Field, Head, Reading } from './database.ts';
+import type { Field, Head, StoredValues } from './database.ts';
 
 /** A copy of the heads, the runs that pages need, and the notes. It doesn't grow with History. */
 export class Mirror {
@@ -13,14 +13,14 @@ export class Mirror {
   readonly #shownRuns = new Map<string, { readonly ids: string; readonly runs: readonly StoredRun[] }>();
 
   /** Takes over what was read from the database. */
-  update({ heads, summaries, fields }: Reading): void {
+  update({ heads, summaries, fields }: StoredValues): void {
     for (const [workspace, head] of heads) this.#heads.set(workspace, head);
     for (const [workspace, summary] of summaries) this.#summaries.set(workspace, summary);
     for (const one of fields) this.#notes.getOrInsert(one.name, new Map()).set(one.field, one);
   }
 
   /** Returns all that it has taken over. */
-  contents(): Reading {
+  contents(): StoredValues {
     const fields = [...this.#notes.values()].flatMap((note) => [...note.values()]);
     return { heads: this.#heads, summaries: this.#summaries, fields };
   }

@@ -1,6 +1,6 @@
 /* A browser can delete a site's data while a tab is open. That tab's mirror is then the only copy of the work. */
 import { inOrder, type Action, type Change } from './changes.ts';
-import type { Reading } from './database.ts';
+import type { StoredValues } from './database.ts';
 
 /**
  * Returns the changes that store a mirror's contents in a new database. They keep their old times, so they replace
@@ -8,7 +8,7 @@ import type { Reading } from './database.ts';
  *
  * @param writer an id that has no other changes.
  */
-export function changesToRecover({ heads, summaries, fields }: Reading, writer: string): Change[] {
+export function changesToRecover({ heads, summaries, fields }: StoredValues, writer: string): Change[] {
   const edits = [...heads].map(([workspace, { files, code, at }]): Change => {
     // All tabs that have this code use the same writer, so History gets it only once.
     const stamp = { writer: `recovered/${workspace}/${code}`, sequence: 1, at };

@@ -14,25 +14,25 @@ import {
   identityOf,
   openDatabase,
   readFiles,
-  readPieces,
+  readMirrorValues,
   type Database,
   type Head,
-  type Piece,
+  type MirrorKey,
 } from './database.ts';
 import { historyOf, howToKeep, type HistoryEntry } from './history.ts';
 import { Journal, type WebStorage } from './journal.ts';
 import { Mirror } from './mirror.ts';
 import { changesToRecover } from './recovery.ts';
-import { piecesOf, write } from './write.ts';
+import { mirrorKeysOf, write } from './write.ts';
 
 /** The methods of a `BroadcastChannel` that we use. */
 export interface Channel {
-  postMessage(pieces: readonly Piece[]): void;
-  addEventListener(type: 'message', listener: (event: { readonly data: readonly Piece[] }) => void): void;
+  postMessage(pieces: readonly MirrorKey[]): void;
+  addEventListener(type: 'message', listener: (event: { readonly data: readonly MirrorKey[] }) => void): void;
 }
 
 /** What a tab gets from its browser. */
-export interface Surroundings {
+export interface BrowserEnvironment {
   /** The name of the course's database; see {@link databaseAt}. */
   readonly name: string;
   /** The places for the journal, in order of preference. A browser may block them all. */
@@ -53,7 +53,7 @@ export function databaseAt(address: string): string {
 export class Workspaces {
   /** Resolves once the saved work can be read. It never rejects: without storage, the work lives in this tab. */
   readonly ready: Promise<void>;
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: BrowserEnvironment;
   readonly #journal: Journal;
   readonly #mirror = new Mirror();
   readonly #listeners = new Set<() => void>();
@@ -66,14 +66,14 @@ export class Workspaces {
   /** The waiting changes that a transaction is applying. */
   #writing: readonly Change[] = [];
   /** The pieces that the mirror has to read. */
-  #stale: readonly Piece[] | 'all' = 'all';
+  #stale: readonly MirrorKey[] | 'all' = 'all';
   #lastSync: Promise<void> = Promise.resolve();
   #nextSync: Promise<void> | undefined;
   #sequence = 0;
   #lastAt = 0;
   #hasFailed = false;
 
-  constructor(surroundings: Surroundings) {
+  constructor(surroundings: BrowserEnvironment) {
     const { name, storages, channel, writer } = surroundings;
     this.#surroundings = surroundings;
     this.#journal = new Journal(storages, name, writer);
@@ -263,7 +263,7 @@ export class Workspaces {
     const isWritten = await this.#write(changes);
     const pieces = this.#stale;
     this.#stale = [];
-    const reading = await this.#use((database) => readPieces(database, pieces));
+    const reading = await this.#use((database) => readMirrorValues(database, pieces));
     if (reading === undefined) this.#markStale(pieces);
     else this.#mirror.update(reading);
     // The changes stop waiting in the moment in which the mirror shows them, so the page never goes back.
@@ -281,7 +281,7 @@ export class Workspaces {
     if (changes.length === 0) return true;
     const isWritten = await this.#use((database) => write(database, changes).then(() => true));
     if (isWritten === undefined) return false;
-    const pieces = changes.flatMap(piecesOf);
+    const pieces = changes.flatMap(mirrorKeysOf);
     this.#markStale(pieces);
     this.#surroundings.channel?.postMessage(pieces);
     return true;
@@ -322,7 +322,7 @@ export class Workspaces {
     void this.refresh();
   }
 
-  #markStale(pieces: readonly Piece[] | 'all'): void {
+  #markStale(pieces: readonly MirrorKey[] | 'all'): void {
     if (pieces === 'all' || this.#stale === 'all') this.#stale = 'all';
     else
       this.#stale = [

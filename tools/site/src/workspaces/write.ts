@@ -12,8 +12,8 @@ import {
   type SetField,
   type Stamp,
 } from './changes.ts';
-import { sameSolution, STORES, type Database, type Piece, type Schema } from './database.ts';
-import { continues, frozen, isDraft, thinnedOut, versionOf, type Version } from './history.ts';
+import { sameSolution, STORES, type Database, type MirrorKey, type Schema } from './database.ts';
+import { continues, frozen, isDraft, draftsToPrune, versionOf, type Version } from './history.ts';
 
 type Transaction = IDBPTransaction<Schema, typeof STORES, 'readwrite'>;
 
@@ -30,9 +30,9 @@ export async function write(database: Database, changes: readonly Change[]): Pro
 }
 
 /** Lists the pieces that a change may alter. */
-export function piecesOf(change: Change): Piece[] {
+export function mirrorKeysOf(change: Change): MirrorKey[] {
   if (change.kind === 'field') return [['field', change.name, change.field]];
-  const head: Piece = ['head', change.workspace];
+  const head: MirrorKey = ['head', change.workspace];
   return change.kind === 'runs' ? [head, ['summary', change.workspace]] : [head];
 }
 
@@ -116,7 +116,7 @@ async function setField(
 /** Deletes old drafts. The code of a run that matters stays, because the page can show that run. */
 async function thin(transaction: Transaction, workspace: string, now: number): Promise<void> {
   const versions = transaction.objectStore('versions');
-  const old = thinnedOut(await versions.index('drafts').getAll(workspace), now);
+  const old = draftsToPrune(await versions.index('drafts').getAll(workspace), now);
   if (old.length === 0) return;
   const summary = (await transaction.objectStore('summaries').get(workspace)) ?? [];
   const runs = transaction.objectStore('runs');

@@ -2,7 +2,7 @@
 import * as fake from 'fake-indexeddb';
 import { deleteDB } from 'idb';
 import { vi } from 'vitest';
-import type { Piece } from '../../src/workspaces/database.ts';
+import type { MirrorKey } from '../../src/workspaces/database.ts';
 import type { WebStorage } from '../../src/workspaces/journal.ts';
 import { databaseAt, Workspaces } from '../../src/workspaces/workspaces.ts';
 
@@ -72,7 +72,7 @@ export class Profile {
   refusesWrite: () => boolean = () => false;
   /** True if the user has blocked the site's storage. */
   isBlocked = false;
-  readonly #tabs = new Map<Workspaces, { name: string; hear(data: readonly Piece[]): void }>();
+  readonly #tabs = new Map<Workspaces, { name: string; hear(data: readonly MirrorKey[]): void }>();
   #visits = 0;
   /** The connections of the tab that is about to open one. */
   #opening: IDBOpenDBRequest[] = [];
@@ -111,7 +111,7 @@ export class Profile {
     const storages = this.isBlocked ? [] : [this.local, session];
     const connections: IDBOpenDBRequest[] = [];
     let isClosed = false;
-    let hear = (_data: readonly Piece[]): void => undefined;
+    let hear = (_data: readonly MirrorKey[]): void => undefined;
     const aboutToOpen = (): string => {
       if (isClosed) throw new Error('The tab is closed.');
       this.#opening = connections;

@@ -7,7 +7,7 @@ import { cursorAtStep, cursorAtTime, neighbour, isTyping, type Cursor } from './
 import { firstStep } from './first-step.ts';
 import { About, Head } from './head.tsx';
 import { Moment } from './moment.tsx';
-import type { Marking } from './profile.tsx';
+import type { RowSelection } from './profile.tsx';
 import type { Run } from './run.ts';
 import { Selected } from './selected.tsx';
 import { Source } from './source.tsx';
@@ -126,8 +126,8 @@ function useChange(
 function useMarking(
   run: Run,
   goTo: (step: number) => void,
-): { marking: Marking; marked: number[] | undefined } {
-  const [picked, setPicked] = useState<Marking['row']>();
+): { marking: RowSelection; marked: number[] | undefined } {
+  const [picked, setPicked] = useState<RowSelection['row']>();
   const row = run.view.failure?.report.profile?.rows.find((one) => one === picked);
   const marked = useMemo(() => {
     const events = new Set(row?.events);
@@ -136,7 +136,7 @@ function useMarking(
     );
     return steps.length === 0 ? undefined : steps.map(({ sequence }) => run.stepOf(sequence));
   }, [run, row]);
-  const onMark: Marking['onMark'] = (next) => {
+  const onMark: RowSelection['onMark'] = (next) => {
     setPicked(next);
     const step = run.stepOf(next?.events.at(-1));
     if (step >= 0) goTo(step);

@@ -1,4 +1,4 @@
-import type { Work } from '@lockstep/simulator/trace';
+import type { WorkItem } from '@lockstep/simulator/trace';
 
 /** Converts between virtual time and positions on the timeline. */
 export interface Axis {
@@ -16,7 +16,7 @@ export function trueAxis(endUs: number): Axis {
 const UNIT_US = 25;
 
 /** A compressed axis. It shortens idle gaps logarithmically, so microseconds and seconds are visible together. */
-export function compressedAxis(steps: readonly Work[], endUs: number): Axis {
+export function compressedAxis(steps: readonly WorkItem[], endUs: number): Axis {
   const times = [0];
   const positions = [0];
   for (const { opener } of [...steps, { opener: { atUs: endUs } }]) {

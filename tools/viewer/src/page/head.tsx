@@ -4,14 +4,20 @@ import type { VNode } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { FailureView } from '../run-view.ts';
 import { PrintedLines } from './prints.tsx';
-import type { Marking } from './profile.tsx';
+import type { RowSelection } from './profile.tsx';
 import { Report } from './report.tsx';
 import type { Run } from './run.ts';
 import { changesIn } from './what-if-changes.ts';
 import { say } from './words.ts';
 
 /** Shows the test, the code that ran and the property that was violated. */
-export function Head({ run: { view }, marking }: { readonly run: Run; readonly marking?: Marking }): VNode {
+export function Head({
+  run: { view },
+  marking,
+}: {
+  readonly run: Run;
+  readonly marking?: RowSelection;
+}): VNode {
   const { test, seed, implementation, failure, notes, links = [] } = view;
   const printed = useMemo(() => printsIn(view.trace, view.layers), [view]);
   const changes = useMemo(() => changesIn(view), [view]);
@@ -55,7 +61,7 @@ function Verdict({
   marking,
 }: {
   readonly failure: FailureView;
-  readonly marking: Marking | undefined;
+  readonly marking: RowSelection | undefined;
 }): VNode {
   const { node, atMs } = failure;
   const place = [node, atMs === undefined ? undefined : formatMs(atMs)].filter(Boolean);

@@ -1,10 +1,16 @@
-import { readMessage, RECEIVED, visibleText, type TraceEvent, type Work } from '@lockstep/simulator/trace';
+import {
+  readMessage,
+  RECEIVED,
+  visibleText,
+  type TraceEvent,
+  type WorkItem,
+} from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
 import type { Cursor } from './cursor.ts';
 import { formatTime } from './drawing.ts';
 import { LongText } from './long-text.tsx';
 import { titleOf, type Run } from './run.ts';
-import { say, sayMessage } from './words.ts';
+import { say, formatMessage } from './words.ts';
 
 interface Props {
   readonly run: Run;
@@ -65,13 +71,13 @@ export function Moment({ run, cursor, onPick }: Props): VNode {
 }
 
 /** The whole content of the message that started a step, if the step's title abbreviates it. */
-function contentOf({ history }: Run, { node, opener }: Work): string | undefined {
+function contentOf({ history }: Run, { node, opener }: WorkItem): string | undefined {
   if (node === undefined || opener.kind !== 'deliver') return undefined;
   return history.at(opener.sequence, opener.atUs).get(node)?.get(RECEIVED);
 }
 
 function Link({ run, step, onPick }: Pick<Props, 'run' | 'onPick'> & { readonly step: number }): VNode {
-  const target = run.steps[step] as Work;
+  const target = run.steps[step] as WorkItem;
   const text = `${target.node ?? say('the test')}: ${titleOf(target)}`;
   return (
     <button type="button" class="link" onClick={() => onPick(step)}>
@@ -85,7 +91,7 @@ function describe(event: TraceEvent): string {
   const message = readMessage(event);
   const text = visibleText(say(event.text));
   if (message === undefined) return event.kind === 'threw' ? say('an error: {1}', text) : text;
-  const content = visibleText(sayMessage(message));
+  const content = visibleText(formatMessage(message));
   if (event.kind === 'lost')
     return say('lost on the way to {1} ({2}): {3}', message.to, say(message.why ?? 'lost'), content);
   return say('sends {1}: {2}', message.to, content);

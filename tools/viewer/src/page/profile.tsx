@@ -4,14 +4,14 @@ import type { VNode } from 'preact';
 import { say } from './words.ts';
 
 /** Lets the user mark one row of a profile. */
-export interface Marking {
+export interface RowSelection {
   readonly row: ProfileRow | undefined;
   readonly onMark: (row: ProfileRow | undefined) => void;
 }
 
 interface Props {
   readonly profile: Profile;
-  readonly marking?: Marking | undefined;
+  readonly marking?: RowSelection | undefined;
 }
 
 /** Shows what used up a limit: as a table, and added up over time. */

@@ -1,7 +1,7 @@
 import type { FailureReport, ReportRow } from '@lockstep/simulator/failure';
 import { formatMs, visibleLines } from '@lockstep/simulator/text';
 import type { ComponentChildren, VNode } from 'preact';
-import { ProfileView, type Marking } from './profile.tsx';
+import { ProfileView, type RowSelection } from './profile.tsx';
 import { say } from './words.ts';
 
 /** Further rows are folded, except for the violation, so that a laptop shows the picture too. */
@@ -11,7 +11,7 @@ interface Props {
   readonly report: FailureReport;
   /** Renders a text, for example with links to the code. */
   readonly render?: (text: string) => ComponentChildren;
-  readonly marking?: Marking | undefined;
+  readonly marking?: RowSelection | undefined;
 }
 
 /** Shows a failure's first sentence, its evidence and the rule that it broke. */

@@ -4,17 +4,17 @@ import {
   packetOf,
   readMessage,
   roleOf,
-  Works,
+  WorkItems,
   type Role,
   type TraceEvent,
-  type Work,
+  type WorkItem,
 } from '@lockstep/simulator/trace';
 import { unpack, type PackedRun } from '../columns.ts';
 import type { RunView } from '../run-view.ts';
 import type { Operation } from './bars.ts';
 import { History } from './history.ts';
 import { isRoleState, rivalsIn } from './roles.ts';
-import { say, sayMessage, setWords } from './words.ts';
+import { say, formatMessage, setWords } from './words.ts';
 
 /** A message, from its sending to its delivery or loss. */
 export interface Message {
@@ -46,7 +46,7 @@ const LATE_US = 20_000;
 export class Run {
   readonly view: RunView;
   /** The steps of all nodes and of the test, in order. Each step is one simulator event. */
-  readonly steps: readonly Work[];
+  readonly steps: readonly WorkItem[];
   /** The nodes, followed by the devices' remote ends. */
   readonly lanes: readonly string[];
   readonly lines: LineIndex;
@@ -71,7 +71,7 @@ export class Run {
     ];
     this.#lanes = new Map(this.lanes.map((node, lane) => [node, lane]));
     this.endUs = Math.max(1, view.trace.at(-1)?.atUs ?? 1);
-    const works = new Works(view.trace, view.states);
+    const works = new WorkItems(view.trace, view.states);
     this.steps = works.all;
     for (const [i, { events }] of this.steps.entries())
       for (const { sequence } of events) this.#stepOfEvent.set(sequence, i);
@@ -271,8 +271,8 @@ export function openRun(packed: PackedRun): Run {
 }
 
 /** Describes a step in one line, by the message that triggered it or else by its first event. */
-export function titleOf(step: Work): string {
+export function titleOf(step: WorkItem): string {
   const message = messageOf(step);
-  if (message !== undefined) return say('{1} from {2}', sayMessage(message), message.from);
+  if (message !== undefined) return say('{1} from {2}', formatMessage(message), message.from);
   return step.opener.kind === 'violation' ? say('the test fails here') : say(step.opener.text);
 }

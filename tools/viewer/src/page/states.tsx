@@ -1,15 +1,15 @@
-import { messageOf, RECEIVED, visibleText, type Work } from '@lockstep/simulator/trace';
+import { messageOf, RECEIVED, visibleText, type WorkItem } from '@lockstep/simulator/trace';
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { Changes, lastChanges, Writer, type Writers } from './changes.tsx';
 import type { Cursor } from './cursor.ts';
 import { formatTime, roleColour } from './drawing.ts';
 import { firstStep } from './first-step.ts';
-import type { Held } from './history.ts';
+import type { NodeValues } from './history.ts';
 import { LongText } from './long-text.tsx';
 import { isRoleState } from './roles.ts';
 import { titleOf, type Run } from './run.ts';
-import { say, sayMessage } from './words.ts';
+import { say, formatMessage } from './words.ts';
 
 /** How many values of a group are shown before it is expanded. These are the last ones. */
 const MAX_VALUES = 8;
@@ -173,18 +173,18 @@ function Messages({ run, cursor, onPick, node }: Props & { readonly node: string
   );
 }
 
-function senderFirst(step: Work): string {
+function senderFirst(step: WorkItem): string {
   const message = messageOf(step);
-  return message === undefined ? titleOf(step) : `${message.from}: ${sayMessage(message)}`;
+  return message === undefined ? titleOf(step) : `${message.from}: ${formatMessage(message)}`;
 }
 
-const EMPTY: Held = new Map();
+const EMPTY: NodeValues = new Map();
 
 interface CardProps {
   readonly run: Run;
   readonly node: string;
-  readonly held: Held;
-  readonly before: Held;
+  readonly held: NodeValues;
+  readonly before: NodeValues;
   readonly atUs: number;
   readonly writers: Writers;
   readonly isActive: boolean;
@@ -229,7 +229,7 @@ function NodeCard({ run, node, held, before, atUs, writers, isActive, isDown, ch
 }
 
 /** Groups the names of a node's values, including those that the last step removed. */
-function groupsOf(held: Held, before: Held): Map<string, string[]> {
+function groupsOf(held: NodeValues, before: NodeValues): Map<string, string[]> {
   const names = new Set([...held.keys(), ...before.keys()])
     .values()
     .filter((name) => !isRoleState(name) && name !== 'machine/down' && name !== RECEIVED);
@@ -278,7 +278,7 @@ interface ValueProps extends Pick<CardProps, 'writers'> {
   readonly now: string | undefined;
   readonly before: string | undefined;
   readonly atUs: number;
-  readonly held: Held;
+  readonly held: NodeValues;
 }
 
 function Value({ name, now, before, atUs, held, writers }: ValueProps): VNode {

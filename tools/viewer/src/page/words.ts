@@ -21,7 +21,7 @@ export function say(text: string, ...values: readonly (string | number)[]): stri
 }
 
 /** Formats a message. The word "reply" is translated. */
-export function sayMessage({ content, method, isReply, error, body }: MessagePart): string {
+export function formatMessage({ content, method, isReply, error, body }: MessagePart): string {
   if (!isReply) return content;
   return say('{1} reply{2}', method, ` ${error === undefined ? '' : `${error}: `}${body}`);
 }

@@ -3,8 +3,8 @@ import { disk } from '@lockstep/test-harness/faults';
 import type { Cluster } from '../../../src/cluster.ts';
 import { broken } from '../../../src/words.ts';
 import { QUIET_MS, SETTLE_MS } from '../../shared/limits.ts';
-import { among, Stage, LENIENT } from '../stage.ts';
-import type { Sides } from '../stage.ts';
+import { among, Stage, LENIENT_WAIT } from '../stage.ts';
+import type { FaultSides } from '../stage.ts';
 import { boundOutage, boundReads, boundWaiting } from '../costs.ts';
 import { Membership } from '../membership.ts';
 import type { Plan } from '../plan.ts';
@@ -108,7 +108,7 @@ async function stall(stage: Stage, workload: Workload): Promise<void> {
   const stalled = stage.quorum > 1 && step.rotates ? servers.filter((one) => one !== busy) : servers;
   for (const server of stalled) world.useDisk(server, disk({ writeMs: [stallMs, stallMs], survival: 0 }));
   const withinMs = 2 * stallMs + SETTLE_MS;
-  cluster.patience = { ...LENIENT, withinMs };
+  cluster.patience = { ...LENIENT_WAIT, withinMs };
   const answered = world.spawn(async () => {
     await workload.request(busy, step.busy);
     cluster.crash(...servers);
@@ -177,7 +177,11 @@ async function workThroughFaults(stage: Stage, workload: Workload, membership: M
  * Waits out the outage. Meanwhile, requests wait at a server that can't reach a quorum.
  * @returns a function that waits for the answers to those requests. Call it after the repair.
  */
-export async function outage(stage: Stage, workload: Workload, sides: Sides): Promise<() => Promise<void>> {
+export async function outage(
+  stage: Stage,
+  workload: Workload,
+  sides: FaultSides,
+): Promise<() => Promise<void>> {
   const { cluster, step } = stage;
   const { world } = cluster;
   const [node] = sides.stranded;
@@ -202,7 +206,7 @@ export async function outage(stage: Stage, workload: Workload, sides: Sides): Pr
   await stage.pass(lateMs, sides.used);
   if (step.scale.outageMs >= QUIET_MS) await boundOutage(stage, sides);
   // After a power failure, the servers may still be catching up.
-  const patience = step.losesPower ? LENIENT : cluster.patience;
+  const patience = step.losesPower ? LENIENT_WAIT : cluster.patience;
   if (!step.isQuiet) await stage.withPatience(patience, () => requestOnEach(stage, workload, sides.used));
   send(turns.slice(2));
   if (node !== undefined) await boundWaiting(cluster, node, turns.length, WAITING_MS);
@@ -227,7 +231,7 @@ async function catchUp(stage: Stage, workload: Workload): Promise<void> {
   if (step.isQuiet) return;
   await cluster.world.sleep(step.interruptedAfterMs);
   // The disks may be busy with the missed writes.
-  await stage.withPatience(LENIENT, () => requestOnEach(stage, workload, cluster.servers));
+  await stage.withPatience(LENIENT_WAIT, () => requestOnEach(stage, workload, cluster.servers));
 }
 
 function requestOnEach(stage: Stage, workload: Workload, servers: readonly NodeId[]): Promise<void> {

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../src/cluster.ts';
 import { QUIET_MS, SETTLE_MS } from '../../shared/limits.ts';
 import { among, Stage } from '../stage.ts';
-import { boundOutage, boundRest } from '../costs.ts';
+import { boundOutage, boundIdleTraffic } from '../costs.ts';
 import { KeyWorkload } from '../key-workload.ts';
 import { Membership } from '../membership.ts';
 import type { Plan } from '../plan.ts';
@@ -40,7 +40,7 @@ export async function playQuorums(cluster: Cluster, plan: Plan): Promise<void> {
   if (!plan.changesMembers) return;
   // Servers that disagree about the members never stop sending each other keys.
   await cluster.world.sleep(SETTLE_MS);
-  await boundRest(cluster);
+  await boundIdleTraffic(cluster);
 }
 
 async function lackOneServer(stage: Stage, workload: KeyWorkload): Promise<void> {

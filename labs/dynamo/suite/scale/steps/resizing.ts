@@ -1,10 +1,10 @@
 import type { Cluster } from '../../../src/cluster.ts';
 import { QUIET_MS } from '../../shared/limits.ts';
-import { Stage, LENIENT } from '../stage.ts';
-import { boundOutage, boundRest } from '../costs.ts';
+import { Stage, LENIENT_WAIT } from '../stage.ts';
+import { boundOutage, boundIdleTraffic } from '../costs.ts';
 import { KeyWorkload } from '../key-workload.ts';
 import { Membership } from '../membership.ts';
-import { MOST_SERVERS } from '../plan.ts';
+import { MAX_SERVERS } from '../plan.ts';
 import type { Plan } from '../plan.ts';
 import { useBareQuorums } from './outages.ts';
 import type { Workload } from '../workload.ts';
@@ -43,7 +43,7 @@ export async function shrinkToQuorum(cluster: Cluster, plan: Plan, workload: Wor
   const last = plan.rounds.at(-1);
   if (last === undefined || !cluster.servers.every((server) => cluster.world.driver(server)?.hasSetMembers))
     return;
-  const stage = new Stage(cluster, plan, { ...last, change: 'leave', moving: MOST_SERVERS }, workload);
+  const stage = new Stage(cluster, plan, { ...last, change: 'leave', moving: MAX_SERVERS }, workload);
   await new Membership(cluster, { ...plan, changesMembers: true, firstChange: 1 }).shrink(stage, workload);
   await workload.glance(stage);
 }
@@ -58,7 +58,7 @@ async function growDuringFault(stage: Stage, workload: KeyWorkload, membership: 
   await workload.fill(stage, sides.used);
   await workload.change(stage, sides.used);
   await membership.grow(stage, sides.present, isLong);
-  await stage.withPatience(LENIENT, () => workload.writeBulky(sides.present));
+  await stage.withPatience(LENIENT_WAIT, () => workload.writeBulky(sides.present));
   if (step.losesPower) await stage.reboot(sides.present);
   await stage.pass(step.scale.outageMs, []);
   if (isLong) await boundOutage(stage, sides);
@@ -72,5 +72,5 @@ async function growDuringFault(stage: Stage, workload: KeyWorkload, membership: 
 async function inspect(stage: Stage, workload: KeyWorkload): Promise<void> {
   await workload.look(stage, stage.cluster.servers);
   await workload.measureDisks(stage);
-  await boundRest(stage.cluster);
+  await boundIdleTraffic(stage.cluster);
 }

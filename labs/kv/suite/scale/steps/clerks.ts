@@ -1,6 +1,6 @@
 import type { KvClerk } from '@lockstep/api';
 import type { Client } from '../../../src/client.ts';
-import { forgiving } from '../../../src/load.ts';
+import { ignoreUnknownOutcome } from '../../../src/load.ts';
 import { ELECTION_MS } from '../../shared/choices.ts';
 import { boundLog, fillSnapshot, NO_VERSION } from '../costs.ts';
 import { lateCopies } from '../networks.ts';
@@ -23,7 +23,7 @@ export const manyClerks: Step = async (stage, drawn, faults) => {
   await stage.weaken(faults);
   await stage.run(two, 'an append', (machine) => stage.append(machine, own));
   const retrying = await stage.beginUnanswered(two, 'an append without a reply', (machine) =>
-    forgiving(() => stage.clerk(machine).append(own, cluster.token())),
+    ignoreUnknownOutcome(() => stage.clerk(machine).append(own, cluster.token())),
   );
   cluster.world.pause(two);
   const append = (machine: Client, clerk: KvClerk, i: number): Promise<void> =>

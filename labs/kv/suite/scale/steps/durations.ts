@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import { compose, disk, promptDisk, slowDirection, slowLinks } from '@lockstep/test-harness/faults';
-import type { Begun } from '../../../src/cluster.ts';
+import type { StartedTask } from '../../../src/cluster.ts';
 import { STORE_SCOPE } from '../../../src/scopes.ts';
 import { ELECTION_MS } from '../../shared/choices.ts';
 import { RETRIES_PER_SECOND } from '../../shared/limits.ts';
@@ -61,7 +61,7 @@ export const idleTime: Step = async (stage, ms) => {
 };
 
 /** Starts a get, and the first write of a new clerk. */
-function beginWaiting(stage: Stage, key: string): Promise<Begun> {
+function beginWaiting(stage: Stage, key: string): Promise<StartedTask> {
   return stage.cluster.begin(stage.one, 'operations that have to wait', async (machine) => {
     await Promise.all([stage.clerk(machine).get(key), stage.append(machine, key, machine.makeClerk())]);
   });

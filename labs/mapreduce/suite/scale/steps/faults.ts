@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { cut } from '@lockstep/test-harness/services';
 import { COORDINATOR } from '../../../src/boot.ts';
-import { stretch } from '../../../src/numbers.ts';
+import { scaleTimeLimit } from '../../../src/numbers.ts';
 import { broken } from '../../../src/words.ts';
 import { AVOIDED_MS, JOB_CALLS, LONG_APART_MS, WORKER_CALLS } from '../../shared/limits.ts';
 import { WAITING_TIMEOUTS } from '../plan.ts';
@@ -139,12 +139,14 @@ export async function playApart({
   const victim = cluster.draw.pick(nodes);
   const others = nodes.filter((node) => node !== victim);
   cut(cluster.network, [victim], others);
-  const withinMs = 4 * workMs + stretch(LONG_APART_MS, workerTimeoutMs);
+  const withinMs = 4 * workMs + scaleTimeLimit(LONG_APART_MS, workerTimeoutMs);
   if (kind === 'apart') return cluster.succeedEventually(withinMs);
   const isReducing = (): boolean => cluster.watch.unfinished.has(`reduce ${LONG_KEY}`);
   await cluster.poll(isReducing, withinMs, workerTimeoutMs);
   for (const node of others) cluster.crash(node, 'lost');
-  await cluster.succeedEventually(workMs + others.length * failureMs + stretch(AVOIDED_MS, workerTimeoutMs));
+  await cluster.succeedEventually(
+    workMs + others.length * failureMs + scaleTimeLimit(AVOIDED_MS, workerTimeoutMs),
+  );
 }
 
 /** Workers without a task must stay within the handout's limit for a job without failures. */

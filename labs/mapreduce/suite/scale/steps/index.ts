@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../src/cluster.ts';
-import { steadyCalls, stretch } from '../../../src/numbers.ts';
+import { steadyCalls, scaleTimeLimit } from '../../../src/numbers.ts';
 import { ATTEMPT_CALLS, BLOCK_CALLS, EXIT_MS, SCALE_JOB_CALLS } from '../../shared/limits.ts';
 import { slowestCallMs } from '../plan.ts';
 import type { JobsPlan, Step } from '../plan.ts';
@@ -44,7 +44,10 @@ export async function playStep(cluster: Cluster, step: Step): Promise<boolean> {
   const callMs = slowestCallMs(conditions);
   // After a failure, a worker may still be finishing an obsolete task, so allow extra time for it to exit.
   const busyMs = kind === 'calm' ? 10 * callMs : workMs + failureMs;
-  await cluster.settle(0, { workers: nodes, exitMs: stretch(EXIT_MS, conditions.workerTimeoutMs) + busyMs });
+  await cluster.settle(0, {
+    workers: nodes,
+    exitMs: scaleTimeLimit(EXIT_MS, conditions.workerTimeoutMs) + busyMs,
+  });
   const atMost = mostCalls(stage, world.now - now);
   cluster.world.bound('calls', world.counters().calls - calls, { atMost, of: 'calls' });
   cluster.stop();

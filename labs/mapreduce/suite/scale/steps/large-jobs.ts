@@ -1,9 +1,9 @@
 import type { NodeId } from '@lockstep/api';
 import { COORDINATOR } from '../../../src/boot.ts';
-import type { Cluster, Expected } from '../../../src/cluster.ts';
+import type { Cluster, ExpectedResult } from '../../../src/cluster.ts';
 import { BLOCK_BYTES } from '../../../src/file-stores.ts';
-import { steadyCalls, stretch } from '../../../src/numbers.ts';
-import { POISON, VENOM } from '../../../src/scaled-apps.ts';
+import { steadyCalls, scaleTimeLimit } from '../../../src/numbers.ts';
+import { MAP_POISON, REDUCE_POISON } from '../../../src/scaled-apps.ts';
 import { checkFailure, checkMapBackups, checkTries } from '../../shared/checks.ts';
 import {
   ATTEMPT_CALLS,
@@ -25,7 +25,7 @@ import type { BuiltJob } from '../inputs.ts';
 import type { FailingJob, JobsPlan, SizedJob } from '../plan.ts';
 
 /** A job counts as stuck in a loop once its attempts exceed the expected number by this factor. */
-const MOST_REPEATS = 10;
+const MAX_REPEATS = 10;
 
 function checkEqual(cluster: Cluster, name: string, value: number | undefined, wanted: number): void {
   cluster.world.bound(name, value ?? 0, { atLeast: wanted, atMost: wanted });
@@ -44,8 +44,8 @@ export async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void
   const expected = cluster.launch(options, nodes, numbers);
   const tasks = expected.mapTasks + expected.keys.length;
   const workMs = 2 * workerTimeoutMs + tasks * TASK_MS + Math.ceil(pairBytes / 1_000) * KILOBYTE_MS;
-  const jobMs = workMs + stretch(SLACK_MS + failures * FAILED_ATTEMPT_MS, workerTimeoutMs);
-  const mostAttempts = MOST_REPEATS * (tasks + failures);
+  const jobMs = workMs + scaleTimeLimit(SLACK_MS + failures * FAILED_ATTEMPT_MS, workerTimeoutMs);
+  const mostAttempts = MAX_REPEATS * (tasks + failures);
   const reducer = (): NodeId | undefined => cluster.watch.unfinished.get(`reduce ${lastKeyOf(drawn)}`)?.node;
   await cluster.poll(
     () => reducer() !== undefined || cluster.attempts > mostAttempts,
@@ -58,9 +58,9 @@ export async function playSized(cluster: Cluster, drawn: SizedJob): Promise<void
     cluster.crash(victim, 'lost');
     cluster.restart(victim);
   }
-  const lossMs = victim === undefined ? 0 : workMs + stretch(PER_FAILURE_MS, workerTimeoutMs);
+  const lossMs = victim === undefined ? 0 : workMs + scaleTimeLimit(PER_FAILURE_MS, workerTimeoutMs);
   await cluster.succeedEventually(jobMs + lossMs, { sinceMs: before.now, mostAttempts });
-  await cluster.settle(0, { workers: nodes, exitMs: stretch(EXIT_MS, workerTimeoutMs) });
+  await cluster.settle(0, { workers: nodes, exitMs: scaleTimeLimit(EXIT_MS, workerTimeoutMs) });
   checkEqual(
     cluster,
     'input bytes done after the job',
@@ -101,7 +101,7 @@ async function checkIdle(cluster: Cluster, workers: number, timeoutMs: number): 
 }
 
 /** Checks that a job without failures did everything once, and that no task read much more than its split. */
-function checkOnce(cluster: Cluster, built: BuiltJob, expected: Expected, bytesRead: number): void {
+function checkOnce(cluster: Cluster, built: BuiltJob, expected: ExpectedResult, bytesRead: number): void {
   const { watch } = cluster;
   cluster.boundExtraMapCalls(expected.records);
   cluster.world.bound('repeated reduce calls', watch.reduceCalls - watch.reduced.size, {
@@ -118,7 +118,7 @@ async function checkRestart(
   cluster: Cluster,
   nodes: readonly NodeId[],
   timeoutMs: number,
-  { mapTasks }: Expected,
+  { mapTasks }: ExpectedResult,
 ): Promise<void> {
   for (const node of nodes) cluster.crash(node);
   await cluster.sleep(2 * timeoutMs + SWEEP_MS);
@@ -126,7 +126,7 @@ async function checkRestart(
   const before = cluster.watch.reduceCalls;
   cluster.crash(COORDINATOR);
   for (const node of [COORDINATOR, ...nodes]) cluster.restart(node);
-  await cluster.succeedEventually(stretch(SLACK_MS, timeoutMs) + mapTasks * TASK_MS);
+  await cluster.succeedEventually(scaleTimeLimit(SLACK_MS, timeoutMs) + mapTasks * TASK_MS);
   const again = cluster.watch.reduceCalls - before;
   cluster.world.bound('reduce calls for committed keys', again, { atMost: 0 });
 }
@@ -168,9 +168,9 @@ export async function playEven(
       done.map(({ text }) => text).join('').length,
     );
   }
-  const stuckMs = isOneStuck ? stretch(PER_FAILURE_MS, workerTimeoutMs) + STUCK_TASKS * taskMs : 0;
-  await cluster.succeedEventually(2 * taskMs + stuckMs + stretch(SLACK_MS, workerTimeoutMs));
-  await cluster.settle(0, { workers: nodes, exitMs: stretch(EXIT_MS, workerTimeoutMs) });
+  const stuckMs = isOneStuck ? scaleTimeLimit(PER_FAILURE_MS, workerTimeoutMs) + STUCK_TASKS * taskMs : 0;
+  await cluster.succeedEventually(2 * taskMs + stuckMs + scaleTimeLimit(SLACK_MS, workerTimeoutMs));
+  await cluster.settle(0, { workers: nodes, exitMs: scaleTimeLimit(EXIT_MS, workerTimeoutMs) });
   checkMapBackups(cluster, isOneStuck ? cluster.worker(0) : undefined);
 }
 
@@ -195,7 +195,7 @@ export async function playCrowd(cluster: Cluster, workers: number): Promise<void
     job,
   } as const;
   const { mapMs, reduceMs } = cluster.launch(options, nodes, { workerTimeoutMs });
-  await cluster.succeedEventually(mapMs + reduceMs + stretch(SLACK_MS, workerTimeoutMs));
+  await cluster.succeedEventually(mapMs + reduceMs + scaleTimeLimit(SLACK_MS, workerTimeoutMs));
   const { mostMapping, mostReducing } = cluster.watch;
   cluster.world.bound('concurrent map workers', mostMapping, { atLeast: workers });
   cluster.world.bound('concurrent reduce workers', mostReducing, { atLeast: workers });
@@ -205,7 +205,7 @@ export async function playCrowd(cluster: Cluster, workers: number): Promise<void
  * The most calls that a failing job makes: four attempts at each of two map tasks with two records each, plus the
  * reduce calls.
  */
-const MOST_CALLS = 24;
+const MAX_CALLS = 24;
 
 /**
  * Any function of the application may throw, and it may throw any value. Every failure counts toward the limit, no
@@ -217,13 +217,13 @@ export async function playFailing(cluster: Cluster, { app, callMs, workers }: Fa
   const skips = app === 'scaled';
   // Give each file a single key, so that the comparison function isn't called until the reduce task.
   const texts = skips
-    ? [`0 k 1 ${POISON}\n`, `0 ${VENOM} 1\n`]
+    ? [`0 k 1 ${MAP_POISON}\n`, `0 ${REDUCE_POISON} 1\n`]
     : ['3 word\n'.repeat(2), '4 word\n'.repeat(2)];
   const inputs = texts.map((text, file) => ({ path: `in/${file}`, text }));
   const job = { reduceTasks: 1, workerTimeoutMs, skipBadRecords: skips, backupTasks: callMs === 0 };
   const options = { app, inputs, recordMs: callMs, keyMs: callMs, job, ...(skips ? { isBad } : {}) };
   cluster.launch(options, nodes, { callMs, workerTimeoutMs });
-  const withinMs = MOST_CALLS * callMs + stretch(SLACK_MS + 4 * PER_FAILURE_MS, workerTimeoutMs);
+  const withinMs = MAX_CALLS * callMs + scaleTimeLimit(SLACK_MS + 4 * PER_FAILURE_MS, workerTimeoutMs);
   if (skips) {
     await cluster.succeedEventually(withinMs);
     return checkTries(cluster, 2, isBad);
@@ -232,6 +232,6 @@ export async function playFailing(cluster: Cluster, { app, callMs, workers }: Fa
   // A worker doesn't have to call the combiner, so a job with a failing combiner may succeed.
   if (app === 'failing-combine' && cluster.progress?.state !== 'failed') return;
   // A worker may finish its other task first.
-  await cluster.exit(nodes, 2 * callMs + stretch(EXIT_MS, workerTimeoutMs));
+  await cluster.exit(nodes, 2 * callMs + scaleTimeLimit(EXIT_MS, workerTimeoutMs));
   await checkFailure(cluster, 0);
 }

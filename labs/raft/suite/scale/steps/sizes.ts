@@ -15,7 +15,7 @@ import type { ServiceSettings } from '../../../src/service.ts';
 import { reboot, recover } from '../../shared/faults.ts';
 import { AGREE_MS, PIECE_BYTES } from '../../shared/limits.ts';
 import { reliable, unreliable } from '../../shared/networks.ts';
-import { MOST, SIZE_SCALES } from '../plan.ts';
+import { MAX_SIZES, SIZE_SCALES } from '../plan.ts';
 import type { SizePlan } from '../plan.ts';
 import {
   commit,
@@ -40,7 +40,7 @@ export async function playSizes(
   const checkCommands = await watchCommands(cluster);
   for (const round of rounds) {
     await run.play(round);
-    if (snapshots && round.bytes > MOST.bytes && round.returns !== 'under load')
+    if (snapshots && round.bytes > MAX_SIZES.bytes && round.returns !== 'under load')
       await run.missUnderLoad(round);
   }
   // A long log or a large snapshot must not make heartbeats or commands more expensive.
@@ -194,7 +194,7 @@ class SizeSteps {
     const rest = cluster.servers.filter((node) => !cutOff.includes(node));
     cut(cluster.network, cutOff, rest);
     const started = await this.#startMany(leader, uncommitted, ONE_OF_MANY);
-    const large = uncommitted > SIZE_SCALES.uncommitted.usual ? Math.min(bytes, MOST.bytes) : undefined;
+    const large = uncommitted > SIZE_SCALES.uncommitted.usual ? Math.min(bytes, MAX_SIZES.bytes) : undefined;
     if (large !== undefined) await cluster.start(leader, carrying(large));
     if (fate === 'overwritten' && minority.length > 0) {
       this.#abandoned.commands += started;

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '../../../src/cluster.ts';
 import { ALL_SHARDS } from '../../../src/keys.ts';
-import { onPaper } from '../../../src/on-paper.ts';
+import { placeholderGroups } from '../../../src/placeholder-groups.ts';
 import type { RecordedAdministrator } from '../../../src/recorded-administrator.ts';
 import { DEGRADED_MS, SETTLE_MS } from '../../shared/limits.ts';
 import type { Plan, Step } from '../plan.ts';
@@ -9,7 +9,7 @@ import { checkLogs, forEach, Stage, upTo } from '../stage.ts';
 
 /** Runs the steps on a controller whose groups exist only as names. */
 export async function playController(cluster: Cluster, { rounds: steps, maxLogBytes }: Plan): Promise<void> {
-  await cluster.administer('two groups join', (one) => one.join(onPaper(1, 2)));
+  await cluster.administer('two groups join', (one) => one.join(placeholderGroups(1, 2)));
   let stage: Stage | undefined;
   for (const step of steps) {
     stage = new Stage(cluster, step, { previous: stage, part: 'A' });

@@ -1,9 +1,9 @@
 import { SHARDS } from '@lockstep/api';
 import type { ShardClerk } from '@lockstep/api';
-import type { Begun, Cluster, Task } from '../../../src/cluster.ts';
+import type { StartedTask, Cluster, Task } from '../../../src/cluster.ts';
 import { ALL_SHARDS, keyOf } from '../../../src/keys.ts';
 import { IDLE_MS, QUIET_MS } from '../../../src/numbers.ts';
-import { Kept, readAll } from '../../../src/tasks.ts';
+import { ClerkCache, readAll } from '../../../src/tasks.ts';
 import {
   BACKLOG_MS,
   CALLS_AT_REST,
@@ -121,7 +121,7 @@ const GAP_MS = 15 * 60_000;
 /** Checks that finished requests, handovers and restarts leave nothing on the disks. */
 async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<void> {
   const { cluster, step } = stage;
-  const [client, kept] = [cluster.client(0), new Kept()];
+  const [client, kept] = [cluster.client(0), new ClerkCache()];
   const [home, away] = [owners.of(step.shard), owners.onward(step.shard)[1]];
   // Write to each group, so that it discards its last results and any entries that a new leader added to the log.
   const shards = cluster.groups.map(({ id }) => ALL_SHARDS.findLast((one) => owners.of(one) === id) ?? 0);
@@ -133,7 +133,7 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
   // Keep reading meanwhile, because cleanup must also work in a busy group. These keys are never written, so the
   // results always have the same size.
   const reader: Traffic = {
-    clerk: new Kept(),
+    clerk: new ClerkCache(),
     operations: [(clerk, key) => clerk.get(key)],
     keys: [stage.key(step.shard, 'polled'), stage.key(shards[away - 1] ?? 0, 'polled')],
   };
@@ -201,7 +201,7 @@ async function checkWaiting(stage: Stage, owners: Owners): Promise<void> {
     atMost: CALLS_AT_REST,
     of: 'calls',
   });
-  const pending: Begun[] = [];
+  const pending: StartedTask[] = [];
   if (!isIncoming) {
     await owners.move(stage, to(OTHER, [passing]));
     const what = `a look at two shards that have nothing to do with group ${DEAD}`;
@@ -228,7 +228,7 @@ async function checkDeletion(stage: Stage): Promise<void> {
   const absent = servers.slice(0, (servers.length - 1) >> 1);
   cluster.crash(...absent);
   const traffic: Traffic = {
-    clerk: new Kept(),
+    clerk: new ClerkCache(),
     operations: step.hasRequests ? operationsOf(stage) : [(clerk, key) => clerk.get(key)],
     keys: [stage.key(step.shard, 'load'), stage.key(step.shard, 'other-load')],
   };

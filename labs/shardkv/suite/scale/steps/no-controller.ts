@@ -1,6 +1,6 @@
 import { SHARDS } from '@lockstep/api';
 import { ALL_SHARDS } from '../../../src/keys.ts';
-import { Kept } from '../../../src/tasks.ts';
+import { ClerkCache } from '../../../src/tasks.ts';
 import { say } from '../../../src/words.ts';
 import { LONGEST_PAUSE_MS } from '../../shared/limits.ts';
 import { operationsOf, weightOf } from '../../shared/operations.ts';
@@ -26,7 +26,7 @@ const TURNS = 9;
 export async function checkWithoutController(stage: Stage, owners: Owners): Promise<void> {
   const { cluster, step } = stage;
   const { controllers, world } = cluster;
-  const [client, kept, operations] = [cluster.client(0), new Kept(), operationsOf(stage)];
+  const [client, kept, operations] = [cluster.client(0), new ClerkCache(), operationsOf(stage)];
   const keys = ALL_SHARDS.map((shard) => stage.key(shard, 'known'));
   await stage.run(client, 'a look', SHARDS, (machine) => forEach(keys, (key) => kept.of(machine).get(key)));
 

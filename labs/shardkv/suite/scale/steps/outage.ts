@@ -1,6 +1,6 @@
 import { SHARDS } from '@lockstep/api';
 import type { NodeId } from '@lockstep/api';
-import type { Begun, Cluster } from '../../../src/cluster.ts';
+import type { StartedTask, Cluster } from '../../../src/cluster.ts';
 import { keyOf } from '../../../src/keys.ts';
 import { IDLE_MS } from '../../../src/numbers.ts';
 import { operationsOf, weightOf } from '../../shared/operations.ts';
@@ -18,7 +18,7 @@ const ELECTED_MS = 700;
  * We pause a client that has more unanswered transactions than this, because the retries would take up most of the
  * run.
  */
-const MOST_RETRYING = 10;
+const MAX_RETRYING = 10;
 
 /**
  * Partitions all groups from each other while shards have to move. Handovers, transactions, clerks and an
@@ -31,7 +31,7 @@ export async function outage(stage: Stage, owners: Owners): Promise<number> {
   const [client, unanswered, transacting] = [cluster.client(0), cluster.client(1), cluster.client(2)];
   const interrupted = hasTransactions ? await beginInterrupted(stage, owners) : undefined;
   partition(stage, owners);
-  const isPaused = hasTransactions && (step.interrupted > MOST_RETRYING || !step.isSilent);
+  const isPaused = hasTransactions && (step.interrupted > MAX_RETRYING || !step.isSilent);
   if (isPaused) cluster.world.pause(transacting);
   const moved = await reassign(stage, owners);
   const locked = interrupted?.keys ?? [];
@@ -130,7 +130,7 @@ async function reassign(stage: Stage, owners: Owners): Promise<number[]> {
 }
 
 /** Starts an operation on the step's shard, and reads of keys that may be locked. */
-function beginWaiting(stage: Stage, owners: Owners, locked: readonly string[]): Promise<Begun> {
+function beginWaiting(stage: Stage, owners: Owners, locked: readonly string[]): Promise<StartedTask> {
   const { cluster, step } = stage;
   const [key, other] = [stage.key(step.shard, 'busy'), stage.key(owners.opposite(step.shard), 'also-busy')];
   const operations = operationsOf(stage);
@@ -154,7 +154,7 @@ export async function reboot(cluster: Cluster, times: number): Promise<void> {
   }
 }
 
-function loseController(cluster: Cluster): Promise<Begun> {
+function loseController(cluster: Cluster): Promise<StartedTask> {
   cluster.crash(...cluster.controllers);
   return cluster.begin(cluster.administrator(1), 'a query during the outage', async (machine) => {
     await machine.makeAdministrator().query();

@@ -1,6 +1,6 @@
 import type { ShardClerk } from '@lockstep/api';
 import { ALL_SHARDS } from '../../../src/keys.ts';
-import { Kept } from '../../../src/tasks.ts';
+import { ClerkCache } from '../../../src/tasks.ts';
 import { broken } from '../../../src/words.ts';
 import { operationsOf, weightOf } from '../../shared/operations.ts';
 import { demands } from '../../shared/rules.ts';
@@ -15,7 +15,7 @@ import type { Stage } from '../stage.ts';
  */
 export async function overlapOperations(stage: Stage, owners: Owners): Promise<void> {
   const { cluster, step } = stage;
-  const [client, kept, operations] = [cluster.client(0), new Kept(), operationsOf(stage)];
+  const [client, kept, operations] = [cluster.client(0), new ClerkCache(), operationsOf(stage)];
   const group = owners.of(step.shard);
   // Give the waiting transactions their own reachable shard, because a design may lock whole shards.
   const others = ALL_SHARDS.map((distance) => (step.shard + distance) % ALL_SHARDS.length)

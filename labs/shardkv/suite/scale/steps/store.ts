@@ -1,6 +1,6 @@
 import { SHARDS } from '@lockstep/api';
-import type { Begun, Cluster } from '../../../src/cluster.ts';
-import { Kept } from '../../../src/tasks.ts';
+import type { StartedTask, Cluster } from '../../../src/cluster.ts';
+import { ClerkCache } from '../../../src/tasks.ts';
 import { CALLS_AT_REST } from '../../shared/limits.ts';
 import { operationsOf } from '../../shared/operations.ts';
 import { demands } from '../../shared/rules.ts';
@@ -51,7 +51,7 @@ async function playStep(stage: Stage, owners: Owners): Promise<number> {
   const { shard, inFlight } = step;
   const [client, unanswered] = [cluster.client(0), cluster.client(1)];
   const traffic: Traffic = {
-    clerk: new Kept(),
+    clerk: new ClerkCache(),
     operations: operationsOf(stage),
     keys: [stage.key(shard, 'load'), stage.key((shard + SHARDS / 2) % SHARDS, 'load')],
   };
@@ -83,9 +83,9 @@ async function playStep(stage: Stage, owners: Owners): Promise<number> {
 }
 
 /** Starts writes whose replies are lost. The clerk retries them only after everything else in the step. */
-async function beginRetried(stage: Stage, keys: readonly string[]): Promise<Begun> {
+async function beginRetried(stage: Stage, keys: readonly string[]): Promise<StartedTask> {
   const { cluster, hasTransactions } = stage;
-  const [machine, kept] = [cluster.client(1), new Kept()];
+  const [machine, kept] = [cluster.client(1), new ClerkCache()];
   await stage.run(machine, 'a look', 1, async (one) => void (await kept.of(one).get(keys[0] ?? '')));
   return stage.beginUnanswered(machine, `${keys.length} writes at once`, async (one) => {
     const clerk = kept.of(one);

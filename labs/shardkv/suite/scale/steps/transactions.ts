@@ -1,8 +1,8 @@
 import type { ShardWrite } from '@lockstep/api';
-import type { Begun } from '../../../src/cluster.ts';
+import type { StartedTask } from '../../../src/cluster.ts';
 import { ALL_SHARDS } from '../../../src/keys.ts';
 import { ELECTION_MS } from '../../../src/numbers.ts';
-import { Kept } from '../../../src/tasks.ts';
+import { ClerkCache } from '../../../src/tasks.ts';
 import { TRANSACTIONS_MS } from '../../shared/limits.ts';
 import { TRANSACTION_WEIGHT } from '../../shared/operations.ts';
 import type { Owners } from '../owners.ts';
@@ -90,7 +90,7 @@ async function contend(stage: Stage, wanted: readonly string[], group: number): 
 
 /** Transactions that were in progress at the start of an outage, and their keys. */
 export interface Interrupted {
-  readonly begun: Begun;
+  readonly begun: StartedTask;
   readonly keys: readonly string[];
 }
 
@@ -104,7 +104,7 @@ export async function beginInterrupted(stage: Stage, owners: Owners): Promise<In
     const others = ALL_SHARDS.filter((one) => owners.of(one) !== owners.of(first));
     return [first, others[i % others.length] ?? 0].map((one, side) => stage.key(one, `cut${i}-${side}-`));
   });
-  const [machine, kept] = [cluster.client(2), new Kept()];
+  const [machine, kept] = [cluster.client(2), new ClerkCache()];
   await stage.run(machine, 'a look', ALL_SHARDS.length, async (one) => {
     await forEach(ALL_SHARDS, (each) => kept.of(one).get(stage.key(each, 'cut')));
   });

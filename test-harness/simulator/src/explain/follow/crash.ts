@@ -7,9 +7,9 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
-import type { Stamp, Threw, Wait } from '../../trace/record.ts';
+import type { Stamp, ThrownErrorFact, Wait } from '../../trace/record.ts';
 import { LineIndex } from '../../trace/source-lines.ts';
-import { describeMessage, fateOf, methodOf } from '../calls.ts';
+import { describeMessage, messageOutcomeOf, methodOf } from '../calls.ts';
 import { factsOf, messageAt, restartOf } from '../facts.ts';
 import { isNested, quoteBriefly } from '../values.ts';
 import { say } from '../words.ts';
@@ -59,11 +59,11 @@ export function firstException(run: FailedRun<unknown>): Finding[] {
 }
 
 /** A handler may throw on purpose to reject a request, but not one of the language's own errors. */
-function isUnintended({ where, error }: Threw): boolean {
+function isUnintended({ where, error }: ThrownErrorFact): boolean {
   return where !== 'handler' || LANGUAGE_ERROR.test(error);
 }
 
-function describeException({ node, where, method, error, reason }: Threw, stack: string): Sentence {
+function describeException({ node, where, method, error, reason }: ThrownErrorFact, stack: string): Sentence {
   const frames = stack.split('\n', MAX_FRAMES).map((line) => line.trim());
   const frame = frames.join(', ');
   const place = frame === '' ? '' : say('place', { frame });
@@ -160,7 +160,7 @@ function describeRejection({ endMs, waits = [] }: FailedRun<unknown>, node: Node
 
 function hasFailed({ call, error }: Wait): boolean {
   if (call === undefined) return error !== undefined;
-  return fateOf(call) !== 'answered' || call.reply?.error !== undefined;
+  return messageOutcomeOf(call) !== 'answered' || call.reply?.error !== undefined;
 }
 
 /** Says what a node was working on when it failed. */

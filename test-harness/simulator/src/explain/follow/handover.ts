@@ -6,8 +6,15 @@ import type { NodeId } from '@lockstep/api';
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
-import type { Replied, Sent } from '../../trace/record.ts';
-import { describeCalls, describeKind, fateOf, IN_FLIGHT_MS, kindsOfCalls, methodOf } from '../calls.ts';
+import type { RepliedFact, SentFact } from '../../trace/record.ts';
+import {
+  describeCalls,
+  describeKind,
+  messageOutcomeOf,
+  IN_FLIGHT_MS,
+  kindsOfCalls,
+  methodOf,
+} from '../calls.ts';
 import { factsOf, leadOf, listNodes, type Facts } from '../facts.ts';
 import { quote, shapeOf } from '../values.ts';
 import { say } from './words.ts';
@@ -24,7 +31,7 @@ const ROUTINE_AFTER = 0.75;
 /** Shows the last request or reply whose content passes a test, and what became of it and of its receiver. */
 export function lastHandover(run: Facts, isAbout: (value: unknown) => boolean): Finding[] {
   const message = run.facts.findLast(
-    (fact): fact is Sent | Replied =>
+    (fact): fact is SentFact | RepliedFact =>
       (fact.kind === 'sent' || fact.kind === 'replied') && isAbout(fact.value),
   );
   if (message === undefined) return [];
@@ -34,7 +41,7 @@ export function lastHandover(run: Facts, isAbout: (value: unknown) => boolean): 
 }
 
 /** A node that crashes after it got the work takes that work with it. */
-function crashOfReceiver(run: Facts, message: Sent | Replied): Evidence | undefined {
+function crashOfReceiver(run: Facts, message: SentFact | RepliedFact): Evidence | undefined {
   const arrival = message.kind === 'sent' ? message.received : message.call.returned;
   if (arrival === undefined) return undefined;
   const crash = factsOf(run, 'crash').find(({ node, atMs }) => node === arrival.node && atMs >= arrival.atMs);
@@ -49,7 +56,7 @@ export function lostReplies(run: FailedRun<unknown>): Finding[] {
   const routineKinds = new Set(recentReplies.map(kindOfReply));
 
   const sentLater = new Set<string>();
-  const lost: Replied[] = [];
+  const lost: RepliedFact[] = [];
   for (const reply of replies.toReversed()) {
     if (routineKinds.has(kindOfReply(reply))) continue;
     const content = quote(reply.value, COMPARED_CHARACTERS);
@@ -57,21 +64,24 @@ export function lostReplies(run: FailedRun<unknown>): Finding[] {
     sentLater.add(content);
     // A reply without any number can't name a task.
     const mayNameTask = /\d/.test(content);
-    if (mayNameTask && fateOf(reply.call) !== 'answered') lost.push(reply);
+    if (mayNameTask && messageOutcomeOf(reply.call) !== 'answered') lost.push(reply);
   }
 
   if (lost.length === 0) return [];
-  const describe = (reply: Replied): Evidence => ({ at: reply, sentence: describeKind(run, [reply.call]) });
+  const describe = (reply: RepliedFact): Evidence => ({
+    at: reply,
+    sentence: describeKind(run, [reply.call]),
+  });
   return [{ evidence: lost.slice(0, MAX_LISTED).map(describe) }];
 }
 
-function kindOfReply({ call, value }: Replied): string {
+function kindOfReply({ call, value }: RepliedFact): string {
   return `${methodOf(call)} ${shapeOf(value)}`;
 }
 
 /** Lists the most frequent kinds among some calls, without rare kinds and calls that may be in flight. */
-export function outcomesOf(run: FailedRun<unknown>, calls: readonly Sent[]): Evidence[] {
-  const isSettled = ({ atMs, returned }: Sent): boolean =>
+export function outcomesOf(run: FailedRun<unknown>, calls: readonly SentFact[]): Evidence[] {
+  const isSettled = ({ atMs, returned }: SentFact): boolean =>
     returned !== undefined || atMs < run.endMs - IN_FLIGHT_MS;
   const settled = calls.filter(isSettled);
   // A kind that makes up less than a tenth of the calls is probably the network's doing.
@@ -102,7 +112,7 @@ export function stalledCalls(run: FailedRun<unknown>): Finding[] {
 }
 
 /** Says that the waiting nodes stopped sending, and how their last call ended. */
-function describeSilence(run: FailedRun<unknown>, waiting: readonly NodeId[], lastCall: Sent): Finding {
+function describeSilence(run: FailedRun<unknown>, waiting: readonly NodeId[], lastCall: SentFact): Finding {
   const values = { nodes: listNodes(waiting), at: formatMs(lastCall.atMs) };
   const silence = say(waiting.length === 0 ? 'all silent' : 'silent', values);
   // A call that is still open is already in the list of waits.

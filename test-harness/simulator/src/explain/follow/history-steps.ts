@@ -1,7 +1,15 @@
 /* Collects the steps of a history from the record: operations on a file, writes to a disk, and a value's arrivals. */
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
-import type { Fact, Observed, Origin, Received, Returned, Used, Wrote } from '../../trace/record.ts';
+import type {
+  Fact,
+  ObservationFact,
+  Origin,
+  ReceivedFact,
+  ReturnedFact,
+  DeviceCallFact,
+  DiskWriteFact,
+} from '../../trace/record.ts';
 import { methodOf } from '../calls.ts';
 import { describeKeyChange, movesOf } from '../copies.ts';
 import { factsOf, type Facts } from '../facts.ts';
@@ -47,33 +55,33 @@ export function fileSteps({ facts }: Facts, path: string): Step[] {
   return steps.reverse();
 }
 
-function pathsInCall({ args }: Used): string[] {
+function pathsInCall({ args }: DeviceCallFact): string[] {
   const values = fieldsOf(args).map(([, value]) => value);
   return values.filter((value) => typeof value === 'string');
 }
 
-function stepOfCall(fact: Used): Step {
+function stepOfCall(fact: DeviceCallFact): Step {
   const kind = [fact.name, pathsInCall(fact), fact.error].join();
   return { fact, what: describeUse(fact), rank: rankOfCall(fact), kind };
 }
 
-function rankOfCall({ error, result }: Used): number {
+function rankOfCall({ error, result }: DeviceCallFact): number {
   if (error !== undefined) return RANK.damage;
   // Only reads have a result.
   return result === undefined ? RANK.change : RANK.read;
 }
 
-function fileUseIn({ seen }: Observed<unknown>): Partial<FileUse> {
+function fileUseIn({ seen }: ObservationFact<unknown>): Partial<FileUse> {
   return seen || {};
 }
 
-function pathsInObservation(fact: Observed<unknown>): string[] {
+function pathsInObservation(fact: ObservationFact<unknown>): string[] {
   const { path, to, text } = fileUseIn(fact);
   if (text === undefined) return [];
   return [path ?? [], to ?? []].flat();
 }
 
-function stepOfObservation(fact: Observed<unknown>): Step {
+function stepOfObservation(fact: ObservationFact<unknown>): Step {
   const { text, isRead } = fileUseIn(fact);
   const what = say('noted', { node: fact.node, what: text ?? '' });
   return { fact, what, rank: isRead === true ? RANK.read : RANK.change, kind: String(what) };
@@ -99,7 +107,7 @@ export function diskSteps(run: Facts, text: string, name: string | Sentence): St
 }
 
 /** True for a write of the key `text`, and for a write with that text that a crash discarded. Neither is a move. */
-function isShownWhole({ entries, lostMs }: Wrote, text: string): boolean {
+function isShownWhole({ entries, lostMs }: DiskWriteFact, text: string): boolean {
   if (lostMs !== undefined) return contains(entries, text);
   return entries.some(([key]) => key === text);
 }
@@ -125,13 +133,13 @@ export function arrivals({ facts }: Facts, text: string, value: string | Sentenc
   return steps;
 }
 
-function delivers(arrival: Received | Returned, text: string): boolean {
+function delivers(arrival: ReceivedFact | ReturnedFact, text: string): boolean {
   if (arrival.kind === 'received') return contains(arrival.call.value, text);
   // The code never sees a reply that comes after its call has ended.
   return arrival.isInTime && contains(arrival.reply.value, text);
 }
 
-function describeArrival(arrival: Received | Returned, value: string | Sentence): Sentence {
+function describeArrival(arrival: ReceivedFact | ReturnedFact, value: string | Sentence): Sentence {
   const { node, call } = arrival;
   const method = methodOf(call);
   if (arrival.kind === 'received') return say('got request', { node, value, from: call.node, method });

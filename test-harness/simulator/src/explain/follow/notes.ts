@@ -3,7 +3,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { RunResult } from '../../suite/run.ts';
 import { cut, cutPhrase } from '../../trace/bounded.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
-import { askableName } from '../../trace/field-name.ts';
+import { queryableName } from '../../trace/field-name.ts';
 import type { CitedLine, LineIndex } from '../../trace/source-lines.ts';
 import { placeOf } from '../calls.ts';
 import { say } from './words.ts';
@@ -46,7 +46,7 @@ export function describeNote(note: PickedNote, index: LineIndex): Sentence {
     what,
     place: placeOf(lines),
     order,
-    ...(isSuspect === true && { field: askableName(name) }),
+    ...(isSuspect === true && { field: queryableName(name) }),
   };
   return say(kind === 'changed' ? 'code/change' : `code/${kind}`, values);
 }

@@ -6,7 +6,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Phrase } from '@lockstep/sentences';
 import type { FailedRun } from '../../suite/explainer.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
-import type { Wrote } from '../../trace/record.ts';
+import type { DiskWriteFact } from '../../trace/record.ts';
 import { factsOf, namedIn } from '../facts.ts';
 import { findPart, leavesOf } from '../store/data.ts';
 import { contains, quoteBriefly } from '../values.ts';
@@ -28,14 +28,18 @@ const ARRAY_ELEMENT = /\[\d+\]$/;
 const SAVE_LINES = 3;
 
 /** What happened before a failure. */
-export interface Past extends Pick<FailedRun, 'servers'> {
+export interface EventsBeforeFailure extends Pick<FailedRun, 'servers'> {
   readonly changes: readonly CodeNote[];
-  readonly saves: readonly Wrote[];
+  readonly saves: readonly DiskWriteFact[];
 }
 
 /** Returns the changes and the saves of a run up to a time, without the saves that a crash discarded. */
-export function pastOf(run: FailedRun<unknown>, notes: readonly CodeNote[], untilMs: number): Past {
-  const isKept = ({ atMs, lostMs, lines = [] }: Wrote): boolean =>
+export function pastOf(
+  run: FailedRun<unknown>,
+  notes: readonly CodeNote[],
+  untilMs: number,
+): EventsBeforeFailure {
+  const isKept = ({ atMs, lostMs, lines = [] }: DiskWriteFact): boolean =>
     atMs <= untilMs && lostMs === undefined && lines.length > 0;
   return {
     servers: run.servers,
@@ -45,7 +49,7 @@ export function pastOf(run: FailedRun<unknown>, notes: readonly CodeNote[], unti
 }
 
 /** Returns the origin of the snapshot, term or vote that a sentence is about. Any kind of failure may name these. */
-export function originOfState(past: Past, sentence: Phrase): CodeNote | undefined {
+export function originOfState(past: EventsBeforeFailure, sentence: Phrase): CodeNote | undefined {
   if (isAbout(sentence, 'snapshot')) return erasureOfSnapshot(past) ?? originOfSnapshot(past, sentence);
   // A vote belongs to a term, so a sentence about either names a term. Beside an index, that term is an entry's.
   const namesTerm = namedIn({ phrase: sentence }, 'term') !== undefined;
@@ -56,7 +60,7 @@ export function originOfState(past: Past, sentence: Phrase): CodeNote | undefine
 }
 
 /** Returns the origin of the log entry, or of the stored value, that a sentence calls wrong. */
-export function originOfData(past: Past, sentence: Phrase): CodeNote | undefined {
+export function originOfData(past: EventsBeforeFailure, sentence: Phrase): CodeNote | undefined {
   const entry = originOfEntry(past, sentence);
   if (entry !== undefined) return entry;
   return originOfToken(past, sentence) ?? originOfKey(past, sentence);
@@ -78,7 +82,7 @@ function isAbout(sentence: Phrase, word: string): boolean {
 }
 
 /** Finds the first save that left a disk without the snapshot that it had. */
-function erasureOfSnapshot({ saves }: Past): CodeNote | undefined {
+function erasureOfSnapshot({ saves }: EventsBeforeFailure): CodeNote | undefined {
   const snapshotKeysByNode = new Map<string, Set<string>>();
   for (const save of saves) {
     const snapshotKeys = snapshotKeysByNode.getOrInsertComputed(save.node, () => new Set());
@@ -95,19 +99,19 @@ function erasureOfSnapshot({ saves }: Past): CodeNote | undefined {
 }
 
 /** Finds the change that first set a snapshot's index to the index in the sentence. */
-function originOfSnapshot({ changes }: Past, phrase: Phrase): CodeNote | undefined {
+function originOfSnapshot({ changes }: EventsBeforeFailure, phrase: Phrase): CodeNote | undefined {
   const index = namedIn({ phrase }, 'index');
   return changes.find((change) => sets(change, SNAPSHOT, index));
 }
 
 /** A sentence names a node's earlier vote in its value `before` or `first`. */
-function earlierVoteIn({ servers }: Past, phrase: Phrase): NodeId | undefined {
+function earlierVoteIn({ servers }: EventsBeforeFailure, phrase: Phrase): NodeId | undefined {
   const named = namedIn({ phrase }, 'before') ?? namedIn({ phrase }, 'first');
   return servers.find((server) => server === named);
 }
 
 /** Finds the last write of a vote for a candidate. Earlier ones belong to earlier terms. */
-function originOfVote(past: Past, phrase: Phrase, candidate: NodeId): CodeNote | undefined {
+function originOfVote(past: EventsBeforeFailure, phrase: Phrase, candidate: NodeId): CodeNote | undefined {
   const changes = changesOnNode(past, phrase);
   const byName = changes.findLast((change) => sets(change, VOTE, JSON.stringify(candidate)));
   if (byName !== undefined) return byName;
@@ -119,14 +123,17 @@ function originOfVote(past: Past, phrase: Phrase, candidate: NodeId): CodeNote |
 }
 
 /** Finds the write of a node's own term. If a sentence names two terms, that is its value `before` or `own`. */
-function originOfTerm(past: Past, phrase: Phrase): CodeNote | undefined {
+function originOfTerm(past: EventsBeforeFailure, phrase: Phrase): CodeNote | undefined {
   const terms = ['before', 'own', 'term'].map((name) => namedIn({ phrase }, name));
   const term = terms.find((value) => typeof value === 'number');
   return changesOnNode(past, phrase).find((change) => sets(change, TERM, term));
 }
 
 /** Finds the first write of a command into a log, on any node. It prefers a write at the index in the sentence. */
-function originOfEntry({ changes }: Past, { values: { command, index } }: Phrase): CodeNote | undefined {
+function originOfEntry(
+  { changes }: EventsBeforeFailure,
+  { values: { command, index } }: Phrase,
+): CodeNote | undefined {
   if (typeof command !== 'string') return undefined;
   const entries = changes.filter(isWriteOfEntry);
   // A sentence quotes the command `"x#TOKEN"` as `"x"`.
@@ -151,13 +158,13 @@ function writeAtIndex(writes: readonly CodeNote[], index: number): CodeNote | un
 }
 
 /** Finds the first write of a test's value on a server. If the sentence names several, it takes the newest. */
-function originOfToken(past: Past, sentence: Phrase): CodeNote | undefined {
+function originOfToken(past: EventsBeforeFailure, sentence: Phrase): CodeNote | undefined {
   const tokens = leavesOf(sentence.values).flatMap(({ value }) => tokensIn(String(value)));
   const origins = [...new Set(tokens)].flatMap((token) => firstWrite(past, sentence, token) ?? []);
   return origins.sort((a, b) => a.atMs - b.atMs).at(-1);
 }
 
-function firstWrite(past: Past, sentence: Phrase, token: string): CodeNote | undefined {
+function firstWrite(past: EventsBeforeFailure, sentence: Phrase, token: string): CodeNote | undefined {
   const writes = past.changes.filter(
     ({ node, after }) => past.servers.includes(node) && after?.includes(token),
   );
@@ -169,7 +176,7 @@ function firstWrite(past: Past, sentence: Phrase, token: string): CodeNote | und
   return writes.find((write) => isOfKey(write, sentence)) ?? writes[0];
 }
 
-function firstSave({ saves }: Past, token: string): CodeNote | undefined {
+function firstSave({ saves }: EventsBeforeFailure, token: string): CodeNote | undefined {
   for (const save of saves) {
     const entry = save.entries.find((keyAndValue) => contains(keyAndValue, token));
     if (entry === undefined) continue;
@@ -180,11 +187,11 @@ function firstSave({ saves }: Past, token: string): CodeNote | undefined {
 }
 
 /** A counter or a set has no token. Its value began with the last change of its key. */
-function originOfKey(past: Past, sentence: Phrase): CodeNote | undefined {
+function originOfKey(past: EventsBeforeFailure, sentence: Phrase): CodeNote | undefined {
   return changesOnNode(past, sentence).findLast((change) => isOfKey(change, sentence));
 }
 
-function changesOnNode({ changes }: Past, phrase: Phrase): CodeNote[] {
+function changesOnNode({ changes }: EventsBeforeFailure, phrase: Phrase): CodeNote[] {
   const node = namedIn({ phrase }, 'node');
   return changes.filter((change) => change.node === node);
 }
@@ -205,7 +212,7 @@ function isOfKey({ name = '' }: CodeNote, phrase: Phrase): boolean {
 }
 
 /** Presents a save as a change of the field `disk`. */
-function noteOf({ node, atMs, lines = [] }: Wrote, key: string): CodeNote {
+function noteOf({ node, atMs, lines = [] }: DiskWriteFact, key: string): CodeNote {
   const stack = lines.slice(0, SAVE_LINES).map(({ id }) => id);
   return { kind: 'changed', node, atMs, stack, name: `disk[${JSON.stringify(key)}]` };
 }

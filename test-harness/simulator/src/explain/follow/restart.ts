@@ -4,7 +4,7 @@
  */
 import type { Evidence, FailedRun, Finding } from '../../suite/explainer.ts';
 import type { LostValue } from '../../suite/verdict.ts';
-import type { Read, Stamp, Wrote } from '../../trace/record.ts';
+import type { DiskReadFact, Stamp, DiskWriteFact } from '../../trace/record.ts';
 import { deliveriesOf, describeWrite, isHarmlessLoss } from '../copies.ts';
 import { factsOf, leadOf, namedIn, restartAfter, restartOf } from '../facts.ts';
 import { hasString } from '../store/data.ts';
@@ -34,7 +34,7 @@ export function relevantRestart(run: FailedRun<unknown>, findings: readonly Find
 
 function restartToShow(
   run: FailedRun<unknown>,
-  write: Wrote | undefined,
+  write: DiskWriteFact | undefined,
   text: string | undefined,
 ): Stamp | undefined {
   const { node = '' } = run.violation;
@@ -49,8 +49,8 @@ function lostWrite(
   run: FailedRun<unknown>,
   text: string | undefined,
   isCauseKnown: boolean,
-): Wrote | undefined {
-  const latestOf = (writes: readonly Wrote[]): Wrote | undefined =>
+): DiskWriteFact | undefined {
+  const latestOf = (writes: readonly DiskWriteFact[]): DiskWriteFact | undefined =>
     writes.findLast(({ node }) => node === run.violation.node) ?? writes.at(-1);
 
   const ofValue = text === undefined ? [] : lostWritesOfValue(run, text);
@@ -67,7 +67,7 @@ function lostWrite(
 }
 
 /** A value that the node has stored all the same, in another write, isn't lost. */
-function lostWritesOfValue(run: FailedRun<unknown>, text: string): Wrote[] {
+function lostWritesOfValue(run: FailedRun<unknown>, text: string): DiskWriteFact[] {
   const writes = factsOf(run, 'wrote').filter(({ entries }) => contains(entries, text));
   const kept = writes.filter(({ lostMs }) => lostMs === undefined);
   const holders = new Set(kept.map(({ node }) => node));
@@ -75,7 +75,7 @@ function lostWritesOfValue(run: FailedRun<unknown>, text: string): Wrote[] {
 }
 
 /** Returns the discarded writes that mention the violation's key. */
-function lostWritesOfKey(run: FailedRun<unknown>): Wrote[] {
+function lostWritesOfKey(run: FailedRun<unknown>): DiskWriteFact[] {
   const key = namedIn(run.violation, 'key');
   if (typeof key !== 'string') return [];
   const { replicationScopes = [] } = run;
@@ -87,7 +87,7 @@ function lostWritesOfKey(run: FailedRun<unknown>): Wrote[] {
 }
 
 /** Returns a later write that survived the crash which discarded this one. */
-function laterWriteKept(run: FailedRun<unknown>, lost: Wrote): Wrote | undefined {
+function laterWriteKept(run: FailedRun<unknown>, lost: DiskWriteFact): DiskWriteFact | undefined {
   const writes = factsOf(run, 'wrote');
   const restartEvent = restartAfter(run, lost)?.event ?? Infinity;
   return writes.slice(writes.indexOf(lost)).find(({ node, event, lostMs, entries }) => {
@@ -96,7 +96,7 @@ function laterWriteKept(run: FailedRun<unknown>, lost: Wrote): Wrote | undefined
   });
 }
 
-function describeLoss(run: FailedRun<unknown>, lost: Wrote | undefined): Evidence[] {
+function describeLoss(run: FailedRun<unknown>, lost: DiskWriteFact | undefined): Evidence[] {
   if (lost === undefined) return [];
   const rows = [noteAt(lost, describeWrite(lost))];
   const kept = laterWriteKept(run, lost);
@@ -130,7 +130,7 @@ function describeDiskReads(run: FailedRun<unknown>, boot: Stamp, isCauseKnown: b
   return { at: boot, line, sentence: say('read', { node: boot.node, keys }) };
 }
 
-function quoteKey({ key, isPrefix }: Read): string {
+function quoteKey({ key, isPrefix }: DiskReadFact): string {
   return quote(isPrefix ? `${key}*` : key);
 }
 

@@ -5,7 +5,7 @@
 import type { Phrase } from '@lockstep/sentences';
 import type { Evidence } from '../../suite/explainer.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
-import type { Fact, Replied } from '../../trace/record.ts';
+import type { Fact, RepliedFact } from '../../trace/record.ts';
 import { leavesOf } from '../store/data.ts';
 import { tokensIn } from './origin.ts';
 
@@ -127,7 +127,7 @@ export class StepNotes {
 }
 
 /** True if a step is the sending of a reply. */
-export function isReply(step: Moment): step is Replied {
+export function isReply(step: Moment): step is RepliedFact {
   return 'kind' in step && step.kind === 'replied';
 }
 

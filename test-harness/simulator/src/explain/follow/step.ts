@@ -6,7 +6,15 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Evidence } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
 import { cut } from '../../trace/bounded.ts';
-import type { Origin, Received, Returned, Sent, Stamp, Used, Wrote } from '../../trace/record.ts';
+import type {
+  Origin,
+  ReceivedFact,
+  ReturnedFact,
+  SentFact,
+  Stamp,
+  DeviceCallFact,
+  DiskWriteFact,
+} from '../../trace/record.ts';
 import { ageOf, methodOf, placeOf } from '../calls.ts';
 import { factsOf, perRun, type Facts } from '../facts.ts';
 import { MAX_KEY } from '../shares.ts';
@@ -38,7 +46,7 @@ const repeatedCalls = perRun((run) => {
   return repeated;
 });
 
-function callerAndMethod({ node, method }: Sent): string {
+function callerAndMethod({ node, method }: SentFact): string {
   return `${node} ${method}`;
 }
 
@@ -46,10 +54,13 @@ function callerAndMethod({ node, method }: Sent): string {
  * Returns the request or the assignment that a fact belongs to. That is the message that started its outermost
  * function, unless it only started a main loop, as the reply to a registration does.
  */
-export function requestBehind(run: Facts, { within = [], during }: Origin): Received | Returned | undefined {
+export function requestBehind(
+  run: Facts,
+  { within = [], during }: Origin,
+): ReceivedFact | ReturnedFact | undefined {
   if (within.length === 0) return during;
   // A node registers once, but asks for work again and again.
-  const startsTask = ({ kind, call }: Received | Returned): boolean =>
+  const startsTask = ({ kind, call }: ReceivedFact | ReturnedFact): boolean =>
     kind === 'received' || repeatedCalls(run).has(callerAndMethod(call));
   return within.find(startsTask) ?? within[0];
 }
@@ -74,7 +85,7 @@ export function stepOf(
 }
 
 /** Adds the line that sent a request, unless the sentence has it. A correct handler may act on a wrong request. */
-export function withSender(sentence: Sentence, request: Sent): Sentence {
+export function withSender(sentence: Sentence, request: SentFact): Sentence {
   const line = request.lines?.[0];
   const cited: readonly string[] = String(sentence).match(CITED_LINE) ?? [];
   if (line === undefined || cited.includes(line.name)) return sentence;
@@ -82,7 +93,7 @@ export function withSender(sentence: Sentence, request: Sent): Sentence {
 }
 
 /** Names the line that sent a request, and its callers. */
-export function senderOf({ lines = [] }: Sent): string {
+export function senderOf({ lines = [] }: SentFact): string {
   const names = lines.slice(0, MAX_LINES).map(({ name }) => name);
   return names.join(' ← ');
 }
@@ -97,7 +108,7 @@ export function asSentence(what: Sentence): Sentence {
   return say('step', { what, times: '', request: '', place: '' });
 }
 
-function describeRequest(message: Received | Returned | undefined, nowMs: number): Sentence | '' {
+function describeRequest(message: ReceivedFact | ReturnedFact | undefined, nowMs: number): Sentence | '' {
   if (message === undefined) return '';
   const method = methodOf(message.call);
   if (message.kind === 'received')
@@ -107,7 +118,7 @@ function describeRequest(message: Received | Returned | undefined, nowMs: number
 }
 
 /** Describes a call of a device, as a clause. */
-export function describeUse({ node, name, args, error }: Used): Sentence {
+export function describeUse({ node, name, args, error }: DeviceCallFact): Sentence {
   const shown = fieldsOf(args).map(([, value]) => describeArgument(value));
   const outcome = error === undefined ? '' : say('refused', { error });
   return say('used', { node, name, args: shown, outcome });
@@ -118,14 +129,14 @@ function describeArgument(value: unknown): Sentence | string {
 }
 
 /** Describes a write by its keys, as a clause. */
-export function describeBatch({ node, entries, lostMs }: Wrote): Sentence {
+export function describeBatch({ node, entries, lostMs }: DiskWriteFact): Sentence {
   const what = describeEntries(entries);
   if (lostMs === undefined) return say('wrote', { node, what });
   return say('write lost', { node, what, lost: formatMs(lostMs) });
 }
 
 /** Quotes the keys and values if they fit into a row, and otherwise counts them. */
-function describeEntries(entries: Wrote['entries']): Sentence | string[] {
+function describeEntries(entries: DiskWriteFact['entries']): Sentence | string[] {
   if (entries.length <= MAX_KEYS) {
     const quoted = entries.map(([key, value]) => `"${cut(key, MAX_KEY)}" = ${quoteBriefly(value)}`);
     if (entries.length <= 1 || quoted.join().length <= MAX_BATCH) return quoted;

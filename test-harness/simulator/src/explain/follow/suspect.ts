@@ -9,7 +9,7 @@ import { tokensIn } from './origin.ts';
 import type { Moment } from './step-notes.ts';
 
 /** The step that went wrong, and the sentence that says how. */
-export interface Accusation {
+export interface SuspectStep {
   readonly step: Moment;
   readonly text: string;
 }
@@ -21,7 +21,7 @@ export interface Accusation {
  * A name of several words, such as `votedFor`, comes first, and counts in that node's earlier steps too. A single word
  * doesn't, because most sentences mention a term or a log.
  */
-export function suspectAmong(notes: readonly CodeNote[], { step, text }: Accusation): CodeNote | undefined {
+export function suspectAmong(notes: readonly CodeNote[], { step, text }: SuspectStep): CodeNote | undefined {
   const sentence = inWords(text);
   const quoted = tokensIn(text);
   const changes = notes.filter(({ kind, node }) => kind === 'changed' && node === step.node);

@@ -12,10 +12,10 @@ import type { Evidence, FailedRun } from '../../suite/explainer.ts';
 import type { CodeNote } from '../../trace/change-log.ts';
 import { firstOfEach } from '../../trace/groups.ts';
 import type { PickedNote } from './notes.ts';
-import { beginsTermOf, originOfData, originOfState, pastOf, type Past } from './origin.ts';
+import { beginsTermOf, originOfData, originOfState, pastOf, type EventsBeforeFailure } from './origin.ts';
 import { setbackBefore } from './setback.ts';
 import { isReply, StepNotes, type Moment } from './step-notes.ts';
-import { suspectAmong, type Accusation } from './suspect.ts';
+import { suspectAmong, type SuspectStep } from './suspect.ts';
 
 const MAX_NOTES = 4;
 
@@ -64,7 +64,7 @@ export function notesBehind(run: FailedRun<unknown>, story: Story): PickedNote[]
 }
 
 /** In a stall, a missed limit or a crash, all values may be right. So may those of a mere decision. */
-function accusationIn({ violation }: FailedRun<unknown>, { wrong, opening }: Story): Accusation | undefined {
+function accusationIn({ violation }: FailedRun<unknown>, { wrong, opening }: Story): SuspectStep | undefined {
   if (violation.kind !== 'safety' || wrong === undefined) return undefined;
   return { step: wrong, text: opening ?? violation.message };
 }
@@ -88,7 +88,7 @@ function openingSentences({ violation }: FailedRun<unknown>, { summary, wrong }:
 function originIn(
   { violation }: FailedRun<unknown>,
   { wrong }: Story,
-  past: Past,
+  past: EventsBeforeFailure,
   sentences: readonly Phrase[],
 ): CodeNote | undefined {
   // In a stall or a missed limit, the data that a sentence names is late or costly, but not wrong.

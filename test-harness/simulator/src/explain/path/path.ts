@@ -6,12 +6,12 @@
  * 2. We keep the work items with the highest weights.
  * 3. Each of them becomes one line.
  */
-import { worded } from '@lockstep/sentences';
+import { withPhrase } from '@lockstep/sentences';
 import { Phrases, violationText } from '../../trace/phrases.ts';
 import type { TraceEvent, WhyStep } from '../../trace/event.ts';
 import type { TraceHints } from '../../trace/hints.ts';
 import type { StateChange } from '../../trace/states.ts';
-import type { Work } from '../../trace/works.ts';
+import type { WorkItem } from '../../trace/work-items.ts';
 import { causes, overlaps, roles, values } from './rules/causes.ts';
 import { crashes, hiddenRestarts, lastRestart } from './rules/crashes.ts';
 import { acknowledgements, invariant, moments } from './rules/moments.ts';
@@ -23,7 +23,7 @@ import {
   triggerOf,
   type Clue,
   type Evidence,
-  type Found,
+  type EvidenceByWork,
   type Rule,
   type Story,
 } from './story.ts';
@@ -107,7 +107,7 @@ function lastStep({ violation, phrases }: Story): WhyStep {
   const { property, text, phrase } = violation;
   if (property !== 'crash') return stepAt(violation, phrases.addViolation(violation));
   const prefix = violationText(property, '');
-  const message = worded(text.slice(prefix.length), phrase);
+  const message = withPhrase(text.slice(prefix.length), phrase);
   return stepAt(violation, phrases.add(message));
 }
 
@@ -117,8 +117,8 @@ function areSimultaneousFaults(a: TraceEvent, b: TraceEvent): boolean {
 }
 
 /** Runs the rules, stage by stage. */
-function applyRules(story: Story): Found {
-  const found = new Map<Work, Evidence>();
+function applyRules(story: Story): EvidenceByWork {
+  const found = new Map<WorkItem, Evidence>();
   for (const stage of STAGES) {
     // Rules don't follow up minor steps, because those rarely appear in the path.
     const major = new Map(found.entries().filter(([, { weight }]) => weight >= MAJOR_WEIGHT));
@@ -130,7 +130,7 @@ function applyRules(story: Story): Found {
 }
 
 /** A work item that several rules find gets the highest of their weights, and all of their notes. */
-function addClue(found: Map<Work, Evidence>, { work, note, worth = 1 }: Clue, ruleWeight: number): void {
+function addClue(found: Map<WorkItem, Evidence>, { work, note, worth = 1 }: Clue, ruleWeight: number): void {
   if (work === undefined) return;
   const known = found.get(work) ?? { weight: 0, notes: [] };
   const weight = Math.max(known.weight, ruleWeight * worth);
@@ -139,9 +139,9 @@ function addClue(found: Map<Work, Evidence>, { work, note, worth = 1 }: Clue, ru
 }
 
 /** Returns the work items with the highest weights, but only a few of each kind. */
-function chooseBest(story: Story, found: Found): Work[] {
+function chooseBest(story: Story, found: EvidenceByWork): WorkItem[] {
   const ranked = [...found].sort(([, a], [, b]) => b.weight - a.weight);
-  const chosen: Work[] = [];
+  const chosen: WorkItem[] = [];
   const countsByKind = new Map<string, number>();
   for (const [work, { weight }] of ranked) {
     const room = weight < MAJOR_WEIGHT ? FEW_STEPS : MAX_CAUSES;
@@ -155,7 +155,7 @@ function chooseBest(story: Story, found: Found): Work[] {
 }
 
 /** Returns a key that is equal for work items that differ only in their numbers. */
-function kindOf(story: Story, work: Work): string {
+function kindOf(story: Story, work: WorkItem): string {
   const effects = effectsOf(story, work);
   if (effects.length === 0) return triggerOf(work);
   const patterns = new Set(effects.map((text) => text.replace(/\d+/g, '#')));

@@ -1,14 +1,14 @@
 /* Words one step of the timeline. For a message, that is the message and what the receiver did because of it. */
-import { worded, type Sentence } from '@lockstep/sentences';
+import { withPhrase, type Sentence } from '@lockstep/sentences';
 import { cut, cutPhrase, withEnd } from '../../trace/bounded.ts';
 import { isDeviceCall, type TraceEvent, type WhyStep } from '../../trace/event.ts';
 import { joinedFaults } from '../../trace/joined-faults.ts';
-import { readMessage, sayBriefly, sayShape } from '../../trace/message-event.ts';
+import { readMessage, describeRpcBriefly, describeMessageKind } from '../../trace/message-event.ts';
 import { listOf } from '../../trace/phrases.ts';
-import { sayRpc, type Rpc } from '../../trace/rpc.ts';
+import { describeRpc, type Rpc } from '../../trace/rpc.ts';
 import { say } from '../../trace/words.ts';
 import { idOf, isJudgedCall, effectsOf, type Evidence, type Story } from './story.ts';
-import { insideOf, messageOf, textsOf, type Work } from '../../trace/works.ts';
+import { stateChangesOf, messageOf, textsOf, type WorkItem } from '../../trace/work-items.ts';
 
 /** The maximum length of each part of a step, and the maximum number of parts. */
 const MAX_TEXT = 110;
@@ -20,7 +20,7 @@ const KEY_WEIGHT = 9;
 /** Describes a work item in one line, with what the rules found out about it. */
 export function stepOf(
   story: Story,
-  work: Work,
+  work: WorkItem,
   { notes = [], weight = 0 }: Partial<Evidence> = {},
 ): WhyStep {
   const { phrases, works } = story;
@@ -64,7 +64,7 @@ function describeFaults({ works, phrases }: Story, fault: TraceEvent): string {
 /** A step that shows a call to a device leads to the line of that call. */
 function shownDeviceCall(
   { violation, tokens }: Story,
-  { events }: Work,
+  { events }: WorkItem,
   notes: Evidence['notes'],
 ): TraceEvent | undefined {
   const judged = events.find((event) => isJudgedCall(event, violation));
@@ -74,7 +74,7 @@ function shownDeviceCall(
 }
 
 /** Picks the few texts that describe a work item, and shortens them to fit into one step. */
-function pickTexts(story: Story, work: Work, notes: Evidence['notes']): string[] {
+function pickTexts(story: Story, work: WorkItem, notes: Evidence['notes']): string[] {
   const { ranked, hasClue } = rankTexts(story, work, notes);
   let texts: string[];
   if (!hasClue && ranked.length > MAX_TEXTS + 1) {
@@ -98,7 +98,7 @@ function pickTexts(story: Story, work: Work, notes: Evidence['notes']): string[]
  */
 function rankTexts(
   story: Story,
-  work: Work,
+  work: WorkItem,
   notes: Evidence['notes'],
 ): { ranked: string[]; hasClue: boolean } {
   const { phrases, tokens, explanation } = story;
@@ -106,7 +106,7 @@ function rankTexts(
   const effects = effectsOf(story, work)
     .filter((text) => text !== explanation)
     .map((text) => rewordIfLost(story, work, text));
-  const reported = [...textsOf(work, 'observe'), ...insideOf(work)];
+  const reported = [...textsOf(work, 'observe'), ...stateChangesOf(work)];
   const newNotes = notes
     .filter((note) => !reported.some((text) => covers(text, note)))
     .map((note) => rewordIfLost(story, work, phrases.add(note)));
@@ -135,17 +135,17 @@ function covers(text: string, note: string | Sentence): boolean {
 }
 
 /** Rewords the raw form of a lost message from this work item, and leaves any other text alone. */
-function rewordIfLost({ phrases, tokens }: Story, { events }: Work, text: string): string {
+function rewordIfLost({ phrases, tokens }: Story, { events }: WorkItem, text: string): string {
   const loss = events.find((event) => event.kind === 'lost' && event.text === text);
   const lost = loss && readMessage(loss);
   if (lost === undefined) return text;
   const body = tokens.shorten(lost.body, MAX_TEXT / 2);
-  const message = sayRpc({ ...lost, body });
+  const message = describeRpc({ ...lost, body });
   return phrases.add(say('sent in vain', { message, to: lost.to }));
 }
 
 /** Describes a boot, with the time of the crash before it. */
-function describeBoot({ works, phrases }: Story, { node, opener: boot }: Work): string {
+function describeBoot({ works, phrases }: Story, { node, opener: boot }: WorkItem): string {
   const crash = works.lastOf(node, 'crash', boot.sequence)?.opener;
   if (crash === undefined || crash.atUs >= boot.atUs) return boot.text;
   const at = (crash.atUs / 1000).toFixed(1);
@@ -160,7 +160,7 @@ function shorten({ phrases, tokens }: Story, text: string, characters: number): 
   // A text about a log entry ends with its index, which must stay.
   const hasIndex = phrase.values['index'] !== undefined;
   const shortText = hasIndex ? withEnd(fit(text), text) : fit(text);
-  return phrases.add(worded(shortText, cutPhrase(phrase, fit)));
+  return phrases.add(withPhrase(shortText, cutPhrase(phrase, fit)));
 }
 
 /** Makes a step from an event and a description. */
@@ -171,8 +171,8 @@ export function stepAt({ sequence, atUs, kind, node }: TraceEvent, text: string)
 
 /** Describes a delivered message by its effects. A key step also has the request's fields. */
 function describeDelivery(message: Rpc, effects: readonly (string | Sentence)[], isKey: boolean): Sentence {
-  if (effects.length === 0) return sayBriefly(message, isKey ? 2 * MAX_TEXT : MAX_TEXT);
-  const what = say('led to', { parts: [sayShape(message), listOf('one by one', effects)] });
+  if (effects.length === 0) return describeRpcBriefly(message, isKey ? 2 * MAX_TEXT : MAX_TEXT);
+  const what = say('led to', { parts: [describeMessageKind(message), listOf('one by one', effects)] });
   // The body of a reply rarely adds anything to its effects.
   if (!isKey || message.isReply || message.body === '') return what;
   const hasRoom = String(what).length < MAX_TEXT;

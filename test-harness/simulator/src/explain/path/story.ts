@@ -5,16 +5,16 @@ import { isPhrase } from '../../trace/bounded.ts';
 import { isDeviceCall, type TraceEvent } from '../../trace/event.ts';
 import type { TraceHints } from '../../trace/hints.ts';
 import { scopeOf, shapeKey } from '../../trace/message-event.ts';
-import { textsIn, upToStory } from '../../trace/news.ts';
+import { textsIn, upToCitedEvents } from '../../trace/key-events.ts';
 import type { Phrases } from '../../trace/phrases.ts';
 import type { StateChange } from '../../trace/states.ts';
-import { insideOf, messageOf, textsOf, Works, type Work } from '../../trace/works.ts';
+import { stateChangesOf, messageOf, textsOf, WorkItems, type WorkItem } from '../../trace/work-items.ts';
 import { Tokens } from './tokens.ts';
 
 /** A work item that helps to explain the failure. */
 export interface Clue {
   /** Undefined if the rule found nothing. */
-  readonly work: Work | undefined;
+  readonly work: WorkItem | undefined;
   /** Text to add to the work item's own description. */
   readonly note?: string | Sentence;
   /** The fraction of the rule's weight that this clue gets. Default: 1. */
@@ -28,10 +28,10 @@ export interface Evidence {
 }
 
 /** The work items found so far. */
-export type Found = ReadonlyMap<Work, Evidence>;
+export type EvidenceByWork = ReadonlyMap<WorkItem, Evidence>;
 
 /** Looks for one kind of clue. `found` has the results of the earlier stages. */
-export type Rule = (story: Story, found: Found) => Iterable<Clue>;
+export type Rule = (story: Story, found: EvidenceByWork) => Iterable<Clue>;
 
 /** A failed run, prepared for the rules. */
 export interface Story {
@@ -43,12 +43,12 @@ export interface Story {
   readonly values: readonly string[];
   /** The text of the note about the first internal invariant that broke. */
   readonly explanation: string | undefined;
-  readonly works: Works;
+  readonly works: WorkItems;
   readonly tokens: Tokens;
   /** See `TraceHints.replicationScopes`. */
   readonly scopes: readonly string[];
   /** Whether a work item's message only replicates the log under a service. Those rarely show anything new. */
-  readonly isReplication: (work: Work) => boolean;
+  readonly isReplication: (work: WorkItem) => boolean;
   /** The nodes that report changes in their internal state. */
   readonly nodesWithState: ReadonlySet<NodeId | undefined>;
 }
@@ -66,12 +66,12 @@ export function storyOf(
   if (violation === undefined) return undefined;
   const untilViolation = trace.slice(0, end + 1);
   // Anything after the last event that the violation mentions can't have caused it.
-  const events = upToStory(untilViolation) ?? untilViolation;
+  const events = upToCitedEvents(untilViolation) ?? untilViolation;
   // A shortened list still ends with the violation, so the cut is at the event before that.
   const lastSequence = events === untilViolation ? Infinity : (events.at(-2)?.sequence ?? 0);
   const changes = states.filter(([sequence]) => sequence <= lastSequence);
 
-  const works = new Works(events, changes);
+  const works = new WorkItems(events, changes);
   const scopes = hints.replicationScopes ?? [];
   const phrase = violation.phrase ?? [];
   return {
@@ -90,7 +90,7 @@ export function storyOf(
 }
 
 /** If all messages belong to the log, then the log itself is under test, and none of them is mere replication. */
-function replicationTest(works: Works, scopes: readonly string[]): Story['isReplication'] {
+function replicationTest(works: WorkItems, scopes: readonly string[]): Story['isReplication'] {
   const messages = works.all.flatMap((work) => messageOf(work) ?? []);
   const hasService = messages.some((message) => !scopes.includes(scopeOf(message)));
   return (work) => {
@@ -108,14 +108,14 @@ function nodesThatReport(changes: readonly StateChange[]): Set<NodeId> {
 }
 
 /** Returns the texts of a work item's visible effects, most important first. */
-export function effectsOf(story: Story, work: Work): string[] {
+export function effectsOf(story: Story, work: WorkItem): string[] {
   const { tokens, nodesWithState, violation, explanation } = story;
   const judgedCalls = work.events.filter((event) => isJudgedCall(event, violation));
   const withTokens = textsOf(work, 'observe', 'device', 'log', 'lost').filter((text) => tokens.areIn(text));
   const effects = [
     ...relevantLogLines(story, work).slice(-1),
     ...textsOf(work, 'threw', 'timeout'),
-    ...insideOf(work),
+    ...stateChangesOf(work),
     ...judgedCalls.map(({ text }) => text),
   ];
   if (isInput(work)) effects.push(work.opener.text);
@@ -127,7 +127,7 @@ export function effectsOf(story: Story, work: Work): string[] {
 }
 
 /** Returns what the code logged just before the failure. If the test timed out, earlier warnings count too. */
-function relevantLogLines({ works, violation }: Story, work: Work): string[] {
+function relevantLogLines({ works, violation }: Story, work: WorkItem): string[] {
   const isLastWork = work === works.of(violation.parent);
   const isTimeout = violation.node === undefined;
   return work.events
@@ -142,7 +142,7 @@ export function isJudgedCall(event: TraceEvent, violation: TraceEvent): boolean 
 }
 
 /** Reports whether a work item starts with an input that the lab has words for, such as a client's packet. */
-function isInput({ opener }: Work): boolean {
+function isInput({ opener }: WorkItem): boolean {
   return opener.phrase?.id === 'trace/answered' && isPhrase(opener.phrase.values['value']);
 }
 
@@ -153,7 +153,7 @@ export function measuredSince({ violation }: Story): number | undefined {
 }
 
 /** Returns a key that is equal for work items with the same kind of trigger. */
-export function triggerOf(work: Work): string {
+export function triggerOf(work: WorkItem): string {
   const { kind, phrase } = work.opener;
   const trigger = kind === 'device' ? phrase?.id : kind;
   const message = messageOf(work);

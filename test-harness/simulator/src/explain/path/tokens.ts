@@ -4,7 +4,7 @@
  */
 import type { Value } from '@lockstep/sentences';
 import { cut, withoutSplitCharacters } from '../../trace/bounded.ts';
-import { textsIn } from '../../trace/news.ts';
+import { textsIn } from '../../trace/key-events.ts';
 import type { Phrases } from '../../trace/phrases.ts';
 
 /** Suites make values traceable: nonces in angle brackets, and packet bytes in hex. */

@@ -2,8 +2,8 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun } from '../../suite/explainer.ts';
 import { nonEmptyGroups } from '../../trace/groups.ts';
-import type { Replied, Sent } from '../../trace/record.ts';
-import { countOf, fateOf, IN_FLIGHT_MS, methodOf, outageOf } from '../calls.ts';
+import type { RepliedFact, SentFact } from '../../trace/record.ts';
+import { countOf, messageOutcomeOf, IN_FLIGHT_MS, methodOf, outageOf } from '../calls.ts';
 import { factsOf } from '../facts.ts';
 import { largestFirst, sumOf } from '../shares.ts';
 import { quoteBriefly, shapeOf } from '../values.ts';
@@ -19,7 +19,7 @@ export interface CallRow extends Row {
 }
 
 /** A request or a reply. */
-type Message = Sent | Replied;
+type Message = SentFact | RepliedFact;
 
 /** A row with this fraction of the bytes, or a reply to this fraction of a row's calls, is worth a note. */
 const LARGE_SHARE = 0.2;
@@ -61,7 +61,7 @@ export function rowsOf(
   return rows.sort((a, b) => totalOf(b) - totalOf(a));
 }
 
-function callOf(message: Message): Sent {
+function callOf(message: Message): SentFact {
   return message.kind === 'sent' ? message : message.call;
 }
 
@@ -104,7 +104,7 @@ function describeReplies(calls: Calls): Sentence[] {
 function describeCounts(
   run: FailedRun<unknown>,
   calls: Calls,
-  isForTest: (call: Sent) => boolean,
+  isForTest: (call: SentFact) => boolean,
 ): Sentence[] {
   const notes: Sentence[] = [];
   const forTest = countOf(calls.filter(isForTest));
@@ -119,14 +119,14 @@ function describeCounts(
 }
 
 /** The test causes a call that a node makes as soon as the test invokes it, or while it handles such a call. */
-function recognizeTestCalls(run: FailedRun<unknown>): (call: Sent) => boolean {
+function recognizeTestCalls(run: FailedRun<unknown>): (call: SentFact) => boolean {
   const boots = new Set(factsOf(run, 'boot').map(({ node, atMs }) => `${node} ${atMs}`));
   // If no other wait woke the node, then the test or a boot did.
-  const unprompted = new Set<Sent | undefined>();
+  const unprompted = new Set<SentFact | undefined>();
   for (const { kind, cause, call } of run.waits ?? []) {
     if (kind === 'call' && cause === 0) unprompted.add(call);
   }
-  const isDirect = (call: Sent): boolean => {
+  const isDirect = (call: SentFact): boolean => {
     if (!unprompted.has(call) || call.during !== undefined) return false;
     return !boots.has(`${call.node} ${call.atMs}`);
   };
@@ -139,9 +139,9 @@ function recognizeTestCalls(run: FailedRun<unknown>): (call: Sent) => boolean {
 /** Says how a call ended. It was lost if the network or a crash is to blame, and timed out otherwise. */
 export function outcomeOf(
   run: FailedRun<unknown>,
-  call: Sent,
+  call: SentFact,
 ): 'answered' | 'in flight' | 'timed out' | 'lost' {
-  const fate = fateOf(call);
+  const fate = messageOutcomeOf(call);
   if (fate === 'answered') return fate;
   const isCallerWaiting = call.deadlineMs > run.endMs;
   const mayGetReply = fate === 'no reply' || call.atMs > run.endMs - IN_FLIGHT_MS;

@@ -3,11 +3,11 @@
  * and reports only the difference. We search back from the last reading for the reading that gives that difference.
  */
 import type { FailedRun } from '../../suite/explainer.ts';
-import type { Fact, Replied, Sent, Wrote } from '../../trace/record.ts';
+import type { Fact, RepliedFact, SentFact, DiskWriteFact } from '../../trace/record.ts';
 import { factsOf } from '../facts.ts';
 
 /** A fact that a counter counts. */
-export type Counted = Sent | Replied | Wrote;
+export type CountedFact = SentFact | RepliedFact | DiskWriteFact;
 
 /** The kinds of facts that count towards each unit. */
 const COUNTED_KINDS = {
@@ -32,7 +32,7 @@ interface Counter {
  * Returns the facts behind a measured total, in order. If no reading gives that total, as with an average, the
  * measurement starts at the previous reading.
  */
-export function countedFacts(run: FailedRun<unknown>, unit: Unit, measured?: number): Counted[] {
+export function countedFacts(run: FailedRun<unknown>, unit: Unit, measured?: number): CountedFact[] {
   const readings = factsOf(run, 'measured').filter(isReading);
   const end = readings.at(-1);
   if (measured === undefined || end === undefined) return run.facts.filter((fact) => countsAs(unit, fact));
@@ -60,8 +60,8 @@ function countBack(
   endMs: number,
   counter: Counter,
   total?: number,
-): Counted[] | undefined {
-  const counted: Counted[] = [];
+): CountedFact[] | undefined {
+  const counted: CountedFact[] = [];
   let sum = 0;
   const isComplete = (): boolean => total === undefined || sum === total;
   for (const fact of latestFirst) {
@@ -77,11 +77,11 @@ function isReading(fact: Fact<unknown>): boolean {
   return fact.kind === 'measured' && fact.what === 'counters';
 }
 
-function countsAs(unit: Unit, fact: Fact<unknown>): fact is Counted {
+function countsAs(unit: Unit, fact: Fact<unknown>): fact is CountedFact {
   return COUNTED_KINDS[unit].includes(fact.kind);
 }
 
-function belongsTo({ node, scope }: Counter, fact: Counted): boolean {
+function belongsTo({ node, scope }: Counter, fact: CountedFact): boolean {
   if (node !== '' && fact.node !== node) return false;
   const factScope = fact.kind === 'replied' ? fact.call.scope : fact.scope;
   return scope === undefined || factScope === scope;

@@ -4,7 +4,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Finding } from '../../suite/explainer.ts';
 import type { Amount } from '../../suite/verdict.ts';
 import { cut } from '../../trace/bounded.ts';
-import { OMITTED, type Measured, type Wrote } from '../../trace/record.ts';
+import { OMITTED, type MeasurementFact, type DiskWriteFact } from '../../trace/record.ts';
 import { factsOf, leadOf } from '../facts.ts';
 import { describeBatch, stepOf } from '../follow/step.ts';
 import { FOLLOW } from '../follow/words.ts';
@@ -25,7 +25,7 @@ type Disk = readonly [StoredKey, ...StoredKey[]];
 
 /** A durable write of one key. Its amount is the number of bytes by which the key grew, and may be negative. */
 interface Change extends Cost {
-  readonly write: Wrote;
+  readonly write: DiskWriteFact;
   readonly key: string;
   readonly value: unknown;
 }
@@ -35,7 +35,7 @@ interface KeyRow extends Row {
   readonly costs: readonly Change[];
   readonly largest: StoredKey;
   /** The last write of the largest key. */
-  readonly lastWrite: Wrote | undefined;
+  readonly lastWrite: DiskWriteFact | undefined;
 }
 
 /** A test may count a value's bytes without its key, so its figure can differ from ours by this fraction. */
@@ -73,7 +73,7 @@ export function profileSpace(run: FailedRun<unknown>): Finding[] {
 }
 
 /** Returns the disks that the test read at the end, or all disks if it read none. The fullest comes first. */
-function measuredDisks(run: FailedRun<unknown>, readings: readonly Measured[]): Disk[] {
+function measuredDisks(run: FailedRun<unknown>, readings: readonly MeasurementFact[]): Disk[] {
   const lastReadings = readings.filter(({ atMs }) => atMs === run.endMs);
   const measuredNodes = new Set(lastReadings.map(({ node }) => node));
   const keys: StoredKey[] = [];

@@ -2,7 +2,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
-import type { Sent } from '../../trace/record.ts';
+import type { SentFact } from '../../trace/record.ts';
 import { countOf, methodOf } from '../calls.ts';
 import { largestFirst, sumOf } from '../shares.ts';
 import type { CallRow } from './call-rows.ts';
@@ -14,7 +14,7 @@ import { say } from './words.ts';
 /** What stands out, and a call that shows it. */
 export interface Remark {
   readonly sentence: Sentence;
-  readonly example: Sent;
+  readonly example: SentFact;
 }
 
 /** A smaller fraction of the total can't be the reason for it. */
@@ -99,8 +99,8 @@ function describeRate(row: CallRow): Remark {
 }
 
 /** Lists what most calls on a link have in common. Each pattern suggests a fix: wait, batch, or don't resend. */
-function describePatterns(calls: Calls, repeated: Repeats, example: Sent): Sentence[] {
-  const areMost = (some: readonly Sent[]): boolean => countOf(some) > countOf(calls) / 2;
+function describePatterns(calls: Calls, repeated: Repeats, example: SentFact): Sentence[] {
+  const areMost = (some: readonly SentFact[]): boolean => countOf(some) > countOf(calls) / 2;
   const patterns = [say('rate/gap', { gap: formatMs(medianGapMs(calls)) })];
 
   const afterReply = calls.filter(({ during }) => during?.kind === 'returned');

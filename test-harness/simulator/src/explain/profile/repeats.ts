@@ -6,7 +6,7 @@ import { sizeOf } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun } from '../../suite/explainer.ts';
 import { firstOfEach } from '../../trace/groups.ts';
-import { OMITTED, type Sent } from '../../trace/record.ts';
+import { OMITTED, type SentFact } from '../../trace/record.ts';
 import { methodOf } from '../calls.ts';
 import { largestFirst, sumOf } from '../shares.ts';
 import { findPart, fingerprint, leavesOf, showPath } from '../store/data.ts';
@@ -14,7 +14,7 @@ import { contains, isNested, quote } from '../values.ts';
 import { say } from './words.ts';
 
 /** Maps each call that is a repeat to the latest call that sent the same. */
-export type Repeats = ReadonlyMap<Sent, Sent>;
+export type Repeats = ReadonlyMap<SentFact, SentFact>;
 
 /** The whole texts of larger values wouldn't fit into memory. */
 const MAX_PRINTED_BYTES = 1000;
@@ -38,12 +38,12 @@ export function itemsOf(request: unknown): {
   };
 }
 
-function batchSizeOf({ value }: Sent): number {
+function batchSizeOf({ value }: SentFact): number {
   return itemsOf(value).items.length;
 }
 
 /** Returns a fingerprint of each item of a call's batch, or of its whole request if it has no batch. */
-function fingerprintsOf({ value }: Sent, maxItems = Infinity): string[] {
+function fingerprintsOf({ value }: SentFact, maxItems = Infinity): string[] {
   if (value === OMITTED) return [];
   const { items } = itemsOf(value);
   if (items.length === 0) return [boundedFingerprint(value)];
@@ -58,9 +58,9 @@ function boundedFingerprint(value: unknown): string {
 }
 
 /** A call is a repeat if its receiver was already sent the same request, or at least half of its batch. */
-export function repeatsIn(calls: readonly Sent[]): Repeats {
-  const lastCallWith = new Map<string, Sent>();
-  const repeats = new Map<Sent, Sent>();
+export function repeatsIn(calls: readonly SentFact[]): Repeats {
+  const lastCallWith = new Map<string, SentFact>();
+  const repeats = new Map<SentFact, SentFact>();
   for (const call of calls) {
     const keys = fingerprintsOf(call, COMPARED_ITEMS).map((item) => `${call.node} ${call.to} ${item}`);
     const earlierCalls = keys.flatMap((key) => lastCallWith.get(key) ?? []);
@@ -86,7 +86,7 @@ export function isData({ disks }: FailedRun<unknown>, request: unknown): boolean
 }
 
 /** Says how little of what was sent was new, and what had become of the earlier calls. */
-export function describeRepeats(calls: readonly Sent[], repeats: Repeats, example: Sent): Sentence {
+export function describeRepeats(calls: readonly SentFact[], repeats: Repeats, example: SentFact): Sentence {
   const { path, items } = itemsOf(example.value);
   const hasBatch = items.length > 0;
   // One method may carry both batches and empty heartbeats. Count only the calls that are like the example.
@@ -106,7 +106,7 @@ export function describeRepeats(calls: readonly Sent[], repeats: Repeats, exampl
 }
 
 /** Returns what the sender of a call knew about it at some time. */
-function stateAt(atMs: number, { returned, deadlineMs }: Sent): 'answered' | 'open' | 'failed' {
+function stateAt(atMs: number, { returned, deadlineMs }: SentFact): 'answered' | 'open' | 'failed' {
   if (returned?.isInTime === true && returned.atMs <= atMs) return 'answered';
   return deadlineMs > atMs ? 'open' : 'failed';
 }

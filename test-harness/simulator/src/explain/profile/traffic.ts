@@ -10,7 +10,7 @@ import { factsOf, leadOf } from '../facts.ts';
 import { largestFirst } from '../shares.ts';
 import { outcomeOf, rowsOf, type CallRow } from './call-rows.ts';
 import { bytesOf, contentOf, largestOf } from './call-sizes.ts';
-import { countedFacts, type Counted } from './counted.ts';
+import { countedFacts, type CountedFact } from './counted.ts';
 import { remarkOn, type Remark } from './remarks.ts';
 import { tabulate, type Scope } from './table.ts';
 import { say } from './words.ts';
@@ -46,7 +46,7 @@ export function profileCount(run: FailedRun<unknown>, layers: readonly string[])
 /** Limits the timeline to the measured period, and warns if the record lacks messages of that period. */
 function describePeriod(
   run: FailedRun<unknown>,
-  counted: readonly Counted[],
+  counted: readonly CountedFact[],
   fromMs: number,
   toMs: number,
 ): Finding {

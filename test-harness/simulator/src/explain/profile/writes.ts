@@ -2,7 +2,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { FailedRun, Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
-import { OMITTED, type Wrote } from '../../trace/record.ts';
+import { OMITTED, type DiskWriteFact } from '../../trace/record.ts';
 import { factsOf } from '../facts.ts';
 import { describeBatch, stepOf } from '../follow/step.ts';
 import { kindsOfKeys, largestFirst } from '../shares.ts';
@@ -13,11 +13,15 @@ import { say } from './words.ts';
 /** The writes of the same kinds of keys from one line. */
 interface WriteRow extends Row {
   readonly repeats: number;
-  readonly writes: readonly Wrote[];
+  readonly writes: readonly DiskWriteFact[];
 }
 
 /** Profiles these writes. A write is a repeat if it changes nothing. */
-export function profileWrites(run: FailedRun<unknown>, scope: Scope, writes: readonly Wrote[]): Finding {
+export function profileWrites(
+  run: FailedRun<unknown>,
+  scope: Scope,
+  writes: readonly DiskWriteFact[],
+): Finding {
   const rows = rowsOf(writes, redundantWrites(run));
   // The largest row may be necessary work. A row with many redundant writes says more.
   const wasteful = rows.find(({ repeats }) => repeats >= writes.length / 4);
@@ -32,9 +36,9 @@ export function profileWrites(run: FailedRun<unknown>, scope: Scope, writes: rea
 }
 
 /** Returns the run's writes that stored only what the disk already had. */
-function redundantWrites(run: FailedRun<unknown>): Set<Wrote> {
+function redundantWrites(run: FailedRun<unknown>): Set<DiskWriteFact> {
   const stored = new Map<string, unknown>();
-  const redundant = new Set<Wrote>();
+  const redundant = new Set<DiskWriteFact>();
   for (const write of factsOf(run, 'wrote')) {
     const { node, entries, lostMs } = write;
     const changesNothing = entries.every(([key, value]) => {
@@ -50,10 +54,10 @@ function redundantWrites(run: FailedRun<unknown>): Set<Wrote> {
 }
 
 /** Groups writes by their keys and their line, largest group first. */
-function rowsOf(writes: readonly Wrote[], redundant: ReadonlySet<Wrote>): WriteRow[] {
-  const keysOf = ({ entries }: Wrote): string[] => entries.map(([key]) => key);
+function rowsOf(writes: readonly DiskWriteFact[], redundant: ReadonlySet<DiskWriteFact>): WriteRow[] {
+  const keysOf = ({ entries }: DiskWriteFact): string[] => entries.map(([key]) => key);
   const kindOf = kindsOfKeys(writes.flatMap(keysOf));
-  const labelOf = (write: Wrote): string => {
+  const labelOf = (write: DiskWriteFact): string => {
     const kinds = new Set(keysOf(write).map(kindOf));
     return [...kinds].sort().join(' + ');
   };
@@ -71,7 +75,7 @@ function rowsOf(writes: readonly Wrote[], redundant: ReadonlySet<Wrote>): WriteR
 /** Says that most of a row's writes were redundant, or else how often one node made them. */
 function describeRow(
   { what: keys, count, repeats }: WriteRow,
-  ofNode: readonly [Wrote, ...Wrote[]],
+  ofNode: readonly [DiskWriteFact, ...DiskWriteFact[]],
 ): Sentence {
   if (repeats >= count / 2) return say('unchanged', { keys, count, repeats });
   const [first] = ofNode;

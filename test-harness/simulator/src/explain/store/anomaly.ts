@@ -2,7 +2,7 @@
  * Finds the write that a wrong result gets wrong, from the clients' results. If get("k") returns "<a><a>", then
  * append <a> was repeated. If it returns "" after append <a> has succeeded, then that append was missed.
  */
-import type { Versioned } from '@lockstep/linearizability';
+import type { VersionedValue } from '@lockstep/linearizability';
 import {
   byReturnTime,
   keysOf,
@@ -213,7 +213,7 @@ export function valueOf({ input }: Operation, key: string): string {
 }
 
 /** Returns the value and the version that an operation read at a key. */
-function entryOf({ input, output }: Operation, key: string): Versioned | undefined {
+function entryOf({ input, output }: Operation, key: string): VersionedValue | undefined {
   if (typeof output !== 'object') return undefined;
   if (input.op === 'transact') {
     if (!('entries' in output)) return undefined;

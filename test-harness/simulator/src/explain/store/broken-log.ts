@@ -4,7 +4,7 @@ import type { Sentence } from '@lockstep/sentences';
 import type { LogStarted, RaftUse, StatusChanged } from '../../boot/raft-below.ts';
 import type { FailedRun, Finding } from '../../suite/explainer.ts';
 import { BROKEN_LOG } from '../../suite/properties.ts';
-import { OMITTED, type Applied, type Stamp } from '../../trace/record.ts';
+import { OMITTED, type AppliedFact, type Stamp } from '../../trace/record.ts';
 import { noteAt } from '../follow/step.ts';
 import { quote } from '../values.ts';
 import { fingerprint } from './data.ts';
@@ -22,7 +22,7 @@ export function brokenLog({ facts, endMs }: FailedRun<LogStarted | RaftUse | Sta
   // A store in another language starts its own log, which we can't see.
   if (!facts.some(({ kind }) => kind === 'applied')) return [];
   const logs = new Map<NodeId, Log>();
-  const firstEntries = new Map<string, Applied>();
+  const firstEntries = new Map<string, AppliedFact>();
   const firstLeaders = new Map<string, Stamp>();
   for (const fact of facts) {
     const seen = fact.kind === 'seen' ? fact.seen : undefined;
@@ -61,7 +61,7 @@ function checkLeader(
 }
 
 /** Commands arrive one index after the other. A snapshot may skip ahead, but must not go back. */
-function checkOrder(entry: Applied, { lastIndex }: Log): Finding | undefined {
+function checkOrder(entry: AppliedFact, { lastIndex }: Log): Finding | undefined {
   const { node, index, isSnapshot } = entry;
   const isInOrder = isSnapshot ? index >= lastIndex : index === lastIndex + 1;
   if (isInOrder) return undefined;
@@ -70,7 +70,11 @@ function checkOrder(entry: Applied, { lastIndex }: Log): Finding | undefined {
 }
 
 /** All servers get the same command at an index. */
-function checkAgreement(entry: Applied, log: Log, firstEntries: Map<string, Applied>): Finding | undefined {
+function checkAgreement(
+  entry: AppliedFact,
+  log: Log,
+  firstEntries: Map<string, AppliedFact>,
+): Finding | undefined {
   const { index, isSnapshot, command } = entry;
   if (isSnapshot || command === OMITTED) return undefined;
   const first = firstEntries.getOrInsert(`${log.group} ${index}`, entry);

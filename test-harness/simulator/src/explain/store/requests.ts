@@ -6,12 +6,12 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, Finding } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
-import type { Sent } from '../../trace/record.ts';
-import { fateOf, IN_FLIGHT_MS, kindsOfCalls } from '../calls.ts';
+import type { SentFact } from '../../trace/record.ts';
+import { messageOutcomeOf, IN_FLIGHT_MS, kindsOfCalls } from '../calls.ts';
 import { factsOf, leaderAt, leadOf } from '../facts.ts';
 import { outcomesOf } from '../follow/handover.ts';
 import { noteAt } from '../follow/step.ts';
-import { slowRequest, type Timed } from '../time/critical-path.ts';
+import { slowRequest, type TimedSpan } from '../time/critical-path.ts';
 import { quote, shapeOf } from '../values.ts';
 import { hasString } from './data.ts';
 import { keysOf, StoreRun, writesOf, type Operation } from './store-run.ts';
@@ -56,7 +56,7 @@ export function explainPending(store: StoreRun, pending: Operation, group: reado
   if (tooLate !== undefined) return { summary: tooLate, evidence };
 
   // A clerk may send other requests about the same key, for example to resolve a lock.
-  const namesOperation = ({ value }: Sent): boolean => hasString(value, pending.input.op);
+  const namesOperation = ({ value }: SentFact): boolean => hasString(value, pending.input.op);
   const retries = calls.some(namesOperation) ? recent.filter(namesOperation) : recent;
   const { summary, evidence: more = [] } = explainRetries(store, operation, retries, group);
   return { summary, evidence: [...evidence, ...more] };
@@ -66,7 +66,7 @@ export function explainPending(store: StoreRun, pending: Operation, group: reado
 function explainSilence(
   store: StoreRun,
   pending: Operation,
-  calls: readonly Sent[],
+  calls: readonly SentFact[],
   start: Evidence,
 ): Finding {
   const { run } = store;
@@ -86,14 +86,14 @@ function explainSilence(
     const id = otherCalls.length > 0 ? 'keeps calling' : 'not sent';
     return { summary: say(id, { operation }), evidence };
   }
-  const isWaiting = fateOf(last) === 'no reply' && last.deadlineMs > run.endMs;
+  const isWaiting = messageOutcomeOf(last) === 'no reply' && last.deadlineMs > run.endMs;
   const id = isWaiting ? 'still waiting' : 'not resent';
   return { summary: say(id, { operation, node: last.to }), evidence };
 }
 
 /** Blames the clerk's timeout if most replies arrive after it. One late reply may be the network's fault. */
-function describeLateReplies(operation: Sentence, calls: readonly Sent[]): Sentence | undefined {
-  const [late, ...alsoLate] = calls.filter((call) => fateOf(call) === 'late');
+function describeLateReplies(operation: Sentence, calls: readonly SentFact[]): Sentence | undefined {
+  const [late, ...alsoLate] = calls.filter((call) => messageOutcomeOf(call) === 'late');
   if (late === undefined || alsoLate.length < calls.length / 2) return undefined;
   const timeout = formatMs(late.deadlineMs - late.atMs);
   const reply = quote(late.reply?.value, REPLY_LENGTH);
@@ -104,7 +104,7 @@ function describeLateReplies(operation: Sentence, calls: readonly Sent[]): Sente
 function explainRetries(
   store: StoreRun,
   operation: Sentence,
-  retries: readonly Sent[],
+  retries: readonly SentFact[],
   group: readonly string[],
 ): Finding {
   const { run } = store;
@@ -130,7 +130,7 @@ function explainRetries(
 }
 
 /** True if the calls are of several kinds, and several kinds get replies. No single reply then explains the wait. */
-function areMixed(calls: readonly Sent[]): boolean {
+function areMixed(calls: readonly SentFact[]): boolean {
   const shapes = new Set(calls.map(({ method, value }) => method + shapeOf(value)));
   if (shapes.size <= 1) return false;
   const answered = calls.filter(({ reply }) => reply !== undefined);
@@ -162,9 +162,9 @@ export function pendingOperations(store: StoreRun): Operation[] {
 
 /** Times a clerk's operations. */
 export function slowOperation(run: StoreRun['run']): Iterable<Finding> {
-  const timeOperations = (): Timed[] => {
+  const timeOperations = (): TimedSpan[] => {
     const { operations } = new StoreRun(run, [run.servers]);
-    const timed: Timed[] = [];
+    const timed: TimedSpan[] = [];
     for (const { called, returned } of operations) {
       if (returned !== undefined) timed.push({ fromMs: called.atMs, end: returned });
     }

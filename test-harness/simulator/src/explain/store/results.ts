@@ -4,7 +4,7 @@
  */
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, Finding } from '../../suite/explainer.ts';
-import type { Applied, Replied, Sent } from '../../trace/record.ts';
+import type { AppliedFact, RepliedFact, SentFact } from '../../trace/record.ts';
 import { factsOf } from '../facts.ts';
 import { outcomesOf } from '../follow/handover.ts';
 import { noteAt } from '../follow/step.ts';
@@ -164,7 +164,7 @@ function explainRepeated(store: StoreRun, write: Operation, { key, operation, is
  */
 function secondExecution({ replies }: StoreRun, [first, ...duplicates]: readonly Copy[]): Copy | undefined {
   if (duplicates.length === 1) return duplicates[0];
-  const replyTo = (copy: Copy | undefined): Replied | undefined =>
+  const replyTo = (copy: Copy | undefined): RepliedFact | undefined =>
     replies.find(({ received }) => received === copy);
   const original = replyTo(first);
   return duplicates.find((copy) => {
@@ -174,14 +174,19 @@ function secondExecution({ replies }: StoreRun, [first, ...duplicates]: readonly
 }
 
 /** Returns a write's copies up to a time. Without a log to read, those are the requests that reached a leader. */
-function copiesUntil(store: StoreRun, write: Operation, delivered: readonly Sent[], untilMs: number): Copy[] {
+function copiesUntil(
+  store: StoreRun,
+  write: Operation,
+  delivered: readonly SentFact[],
+  untilMs: number,
+): Copy[] {
   let { copies } = write;
   if (copies.length === 0) copies = store.toLeaders(delivered).flatMap(({ received }) => received ?? []);
   return copies.filter(({ atMs }) => atMs <= untilMs);
 }
 
 /** Finds the last snapshot that the answering server restored after a write's first copy, and before its last. */
-function restoreBetween(store: StoreRun, answer: Replied, copies: readonly Copy[]): Snapshot | undefined {
+function restoreBetween(store: StoreRun, answer: RepliedFact, copies: readonly Copy[]): Snapshot | undefined {
   const [first, ...duplicates] = copies;
   if (first === undefined) return undefined;
   const last = duplicates.at(-1);
@@ -201,11 +206,11 @@ function explainMissed(
   store: StoreRun,
   write: Operation,
   { key, operation }: Anomaly,
-  answer: Replied,
+  answer: RepliedFact,
 ): Finding {
   const { node } = answer;
   const entries = write.copies.filter(
-    (copy): copy is Applied => copy.kind === 'applied' && copy.atMs <= answer.atMs,
+    (copy): copy is AppliedFact => copy.kind === 'applied' && copy.atMs <= answer.atMs,
   );
   const source = explainSource(store, write);
   // The write was acknowledged without being in the log, and we know how.

@@ -5,7 +5,13 @@
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, Finding } from '../../suite/explainer.ts';
 import { formatMs } from '../../text/index.ts';
-import { OMITTED, type Applied, type Observed, type Replied, type Stamp } from '../../trace/record.ts';
+import {
+  OMITTED,
+  type AppliedFact,
+  type ObservationFact,
+  type RepliedFact,
+  type Stamp,
+} from '../../trace/record.ts';
 import { requestOf } from '../calls.ts';
 import { differenceOf } from '../difference.ts';
 import { observationsOf, roleAt } from '../facts.ts';
@@ -23,12 +29,12 @@ export interface Snapshot extends Stamp {
 }
 
 /** A call to `start()`, with the index and the term that it returned. */
-type Proposal = Observed<{ readonly index: number; readonly term: number }>;
+type Proposal = ObservationFact<{ readonly index: number; readonly term: number }>;
 
 /** Quotes a reply. It has a summary if the server didn't wait for its own entry, or wasn't the leader. */
 export function explainAnswer(
   store: StoreRun,
-  answer: Replied,
+  answer: RepliedFact,
   answered = store.operationOf(answer.call),
 ): Finding {
   const { node } = answer;
@@ -59,13 +65,13 @@ function canRuleOutRetry(store: StoreRun, operation: Operation | undefined): boo
 }
 
 /** Returns what a server did between a request's arrival and its reply. */
-function factsWhileHandling(store: StoreRun, answer: Replied): ReturnType<StoreRun['sinceBoot']> {
+function factsWhileHandling(store: StoreRun, answer: RepliedFact): ReturnType<StoreRun['sinceBoot']> {
   const facts = store.sinceBoot(answer);
   return facts.slice(facts.indexOf(answer.received) + 1);
 }
 
 /** Returns the call to `start()` that a request caused at once. A later call may be for another request. */
-function proposalFor(store: StoreRun, answer: Replied): Proposal | undefined {
+function proposalFor(store: StoreRun, answer: RepliedFact): Proposal | undefined {
   const facts = factsWhileHandling(store, answer);
   const end = facts.findIndex(({ kind, atMs }) => kind === 'received' || atMs > answer.received.atMs);
   const immediate = end < 0 ? facts : facts.slice(0, end);
@@ -75,7 +81,7 @@ function proposalFor(store: StoreRun, answer: Replied): Proposal | undefined {
 /** Explains a reply for which the server put nothing into the log. Only the current leader may give one. */
 function explainLocalAnswer(
   store: StoreRun,
-  answer: Replied,
+  answer: RepliedFact,
   operation: Sentence | string,
   reply: Evidence,
 ): Finding {
@@ -107,7 +113,7 @@ function explainLocalAnswer(
 }
 
 /** Says how old the confirmation behind a deposed leader's lease was. */
-function describeLease(store: StoreRun, answer: Replied): Evidence | undefined {
+function describeLease(store: StoreRun, answer: RepliedFact): Evidence | undefined {
   const { node, atMs } = answer;
   const confirmation = lastConfirmation(store.run, store.groupOf(node), answer);
   if (confirmation === undefined) return undefined;
@@ -118,7 +124,7 @@ function describeLease(store: StoreRun, answer: Replied): Evidence | undefined {
 /** Explains a reply that followed `start()`. The server must wait until its own entry is applied at that index. */
 function explainLoggedAnswer(
   store: StoreRun,
-  answer: Replied,
+  answer: RepliedFact,
   proposal: Proposal,
   operation: Sentence | string,
   reply: Evidence,
@@ -142,7 +148,7 @@ function explainLoggedAnswer(
 
 /** Returns the last index that a server had been given at some point. */
 export function lastApplied(store: StoreRun, at: Stamp): number {
-  const entry = store.sinceBoot(at).findLast((fact): fact is Applied => fact.kind === 'applied');
+  const entry = store.sinceBoot(at).findLast((fact): fact is AppliedFact => fact.kind === 'applied');
   return entry?.index ?? 0;
 }
 

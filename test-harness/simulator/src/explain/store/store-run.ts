@@ -6,28 +6,33 @@
 import type { NodeId } from '@lockstep/api';
 import type { TransactionsInput, TransactionsOutput } from '@lockstep/linearizability';
 import { RAFT_SCOPE, type RaftUse, type StatusChanged } from '../../boot/raft-below.ts';
-import type { Called, Returned as Result } from '../../clients/recorder.ts';
+import type { OperationCalled, OperationReturned as Result } from '../../clients/recorder.ts';
 import type { FailedRun } from '../../suite/explainer.ts';
 import type {
-  Applied,
+  AppliedFact,
   Fact,
-  Observed,
-  Received,
-  Replied,
-  Returned,
-  Sent,
+  ObservationFact,
+  ReceivedFact,
+  RepliedFact,
+  ReturnedFact,
+  SentFact,
   Stamp,
 } from '../../trace/record.ts';
 import { observationsOf, roleAt, rolesOf } from '../facts.ts';
 import { findPart, hasString } from './data.ts';
 
 /** An operation has thrown `OutcomeUnknown`. Labs report this with `peek`. */
-export interface Abandoned {
+export interface AbandonEvent {
   readonly kind: 'abandoned';
   readonly id: string;
 }
 
-type Seen = Called<TransactionsInput> | Result<TransactionsOutput> | Abandoned | StatusChanged | RaftUse;
+type Seen =
+  | OperationCalled<TransactionsInput>
+  | Result<TransactionsOutput>
+  | AbandonEvent
+  | StatusChanged
+  | RaftUse;
 
 /** A client's operation. */
 export interface Operation {
@@ -38,7 +43,7 @@ export interface Operation {
   /** Absent if the operation never returned, or if its outcome is unknown. */
   output?: TransactionsOutput;
   /** For a write of a unique value: its log entries. On a server without a log, the deliveries of its request. */
-  readonly copies: (Applied | Received)[];
+  readonly copies: (AppliedFact | ReceivedFact)[];
 }
 
 /** How many writes we look for in one entry. The search is quadratic, and a shard can have thousands of values. */
@@ -52,10 +57,10 @@ export class StoreRun {
   /** The operation that a fact calls, ends or is a copy of. A batch of writes has several. */
   readonly operationsAt = new Map<Stamp, Operation[]>();
   /** All calls except Raft's, and all replies to them. */
-  readonly calls: Sent[] = [];
-  readonly replies: Replied[] = [];
+  readonly calls: SentFact[] = [];
+  readonly replies: RepliedFact[] = [];
   /** The committed entries of all groups, each where and when it was first applied. */
-  readonly entries: Applied[] = [];
+  readonly entries: AppliedFact[] = [];
   /** True if the store is one server without Raft. */
   readonly isAlone: boolean;
   readonly #byNode = new Map<NodeId, Fact<Seen>[]>();
@@ -97,7 +102,7 @@ export class StoreRun {
   }
 
   /** Returns the committed entries of a server's group. */
-  logOf(node: NodeId): Applied[] {
+  logOf(node: NodeId): AppliedFact[] {
     const group = this.groupOf(node);
     return this.entries.filter((entry) => group.includes(entry.node));
   }
@@ -118,7 +123,7 @@ export class StoreRun {
   }
 
   /** Returns the call to `start()` that proposed a committed entry. A deposed leader may have used its index later. */
-  proposalOf({ node, index, atMs }: Applied): Observed<RaftUse & { kind: 'started' }> | undefined {
+  proposalOf({ node, index, atMs }: AppliedFact): ObservationFact<RaftUse & { kind: 'started' }> | undefined {
     const group = this.groupOf(node);
     const proposals = observationsOf(this.run, 'started')
       .filter((start) => start.seen.index === index && start.atMs <= atMs)
@@ -127,10 +132,12 @@ export class StoreRun {
   }
 
   /** Returns the reply after which a client reported a result. */
-  answerAt(result: Pick<Stamp, 'node' | 'atMs'> | undefined): Replied | undefined {
+  answerAt(result: Pick<Stamp, 'node' | 'atMs'> | undefined): RepliedFact | undefined {
     if (result === undefined) return undefined;
     // Usually a clerk returns at the instant when its reply arrives.
-    const lastArrival = this.sinceBoot(result).findLast((fact): fact is Returned => fact.kind === 'returned');
+    const lastArrival = this.sinceBoot(result).findLast(
+      (fact): fact is ReturnedFact => fact.kind === 'returned',
+    );
     if (lastArrival?.atMs === result.atMs && lastArrival.isInTime) return lastArrival.reply;
 
     // A Go clerk may wait for a mutex before it returns.
@@ -146,24 +153,24 @@ export class StoreRun {
   }
 
   /** Returns the write whose value a client's request carries. */
-  writeIn({ node, value }: Sent): Operation | undefined {
+  writeIn({ node, value }: SentFact): Operation | undefined {
     const written = findPart(value, (part) => this.#isWrittenValue(part));
     const writes = this.#writesByValue.get(written?.value);
     return writes?.find(({ called }) => called.node === node);
   }
 
   /** Returns the operation that a client's request is for. */
-  operationOf(call: Sent): Operation | undefined {
+  operationOf(call: SentFact): Operation | undefined {
     return this.operations.findLast((operation) => this.#isFor(call, operation));
   }
 
   /** Returns the client's requests for an operation. Concurrent reads of one key share theirs. */
-  callsOf(operation: Operation): Sent[] {
+  callsOf(operation: Operation): SentFact[] {
     return this.calls.filter((call) => this.#isFor(call, operation));
   }
 
   /** Leaves out the calls that only go round the followers, unless there are no others. */
-  toLeaders(calls: readonly Sent[]): readonly Sent[] {
+  toLeaders(calls: readonly SentFact[]): readonly SentFact[] {
     const leaderCalls = calls.filter((call) => {
       const role = roleAt(this.run, call.to, call.received?.atMs ?? call.atMs);
       // A server without Raft has no role, and counts as a leader.
@@ -174,7 +181,7 @@ export class StoreRun {
   }
 
   /** True if the operation's client sent this request during the operation, with all of its keys and values. */
-  #isFor(call: Sent, operation: Operation): boolean {
+  #isFor(call: SentFact, operation: Operation): boolean {
     const { input, called } = operation;
     if (call.node !== called.node) return false;
     if (call.atMs < called.atMs || call.atMs >= returnedMs(operation)) return false;
@@ -188,7 +195,7 @@ export class StoreRun {
     return part !== '' && this.#writesByValue.has(part);
   }
 
-  #addObservation(fact: Observed<Seen>, operationsById: Map<string, Operation>): void {
+  #addObservation(fact: ObservationFact<Seen>, operationsById: Map<string, Operation>): void {
     const { seen } = fact;
     if (seen.kind === 'called') {
       const operation = { clerk: seen.client, input: seen.input, called: fact, copies: [] };
@@ -212,7 +219,7 @@ export class StoreRun {
    *
    * @param valueFields for each write, the field in which its first copy had the value.
    */
-  #addCopy(copy: Applied | Received, data: unknown, valueFields: Map<Operation, string>): void {
+  #addCopy(copy: AppliedFact | ReceivedFact, data: unknown, valueFields: Map<Operation, string>): void {
     const values = new Set<unknown>();
     findPart(data, (part) => {
       if (this.#isWrittenValue(part)) values.add(part);

@@ -6,7 +6,7 @@
 import type { NodeId } from '@lockstep/api';
 import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, Explainer, FailedRun, Finding } from '../../suite/explainer.ts';
-import type { Slow } from '../../suite/verdict.ts';
+import type { SlowProgress } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
 import { firstOfEach } from '../../trace/groups.ts';
 import { isOnlyTimed, type Stamp, type Wait } from '../../trace/record.ts';
@@ -18,14 +18,14 @@ import { say } from '../words.ts';
 import { byEnd, describeShare, kindOfWait, type EndedBy, type Share } from './describe.ts';
 
 /** Something that a test times, such as a client's request or a job. */
-export interface Timed {
+export interface TimedSpan {
   readonly fromMs: number;
   /** The fact that completed it. */
   readonly end: Stamp;
 }
 
 /** A request with its critical path. */
-interface Path extends Timed {
+interface Path extends TimedSpan {
   /** The latest comes first. */
   readonly waits: readonly Wait[];
   /** The wait for the outside world at which the chain of causes ends, if it ends at one. */
@@ -41,9 +41,9 @@ const MIN_REPEATS = 3;
 const MIN_SHARE = 0.2;
 
 /** Makes the explainer for a lab's "too slow" bounds. `timedIn` lists what the lab times, in order of completion. */
-export function slowRequest<Seen>(timedIn: (run: FailedRun<Seen>) => readonly Timed[]): Explainer<Seen> {
+export function slowRequest<Seen>(timedIn: (run: FailedRun<Seen>) => readonly TimedSpan[]): Explainer<Seen> {
   return (run) => {
-    const slow = leadOf<Slow>(run, 'slow');
+    const slow = leadOf<SlowProgress>(run, 'slow');
     if (slow === undefined) return [];
     const request = slowExample(timedIn(run), slow);
     return request === undefined ? [] : explainRequest(run, request, slow.limit);
@@ -51,7 +51,7 @@ export function slowRequest<Seen>(timedIn: (run: FailedRun<Seen>) => readonly Ti
 }
 
 /** Picks a request that took about as long as the test measured. */
-function slowExample(requests: readonly Timed[], slow: Slow): Timed | undefined {
+function slowExample(requests: readonly TimedSpan[], slow: SlowProgress): TimedSpan | undefined {
   const { measured, limit, endMs = Infinity } = slow;
   // One of the measured requests took at least their average. The test's figure includes some polling, so an exact
   // match may be a coincidence from an earlier phase.
@@ -62,21 +62,21 @@ function slowExample(requests: readonly Timed[], slow: Slow): Timed | undefined 
   return long.findLast((request) => durationOf(request) <= measured + 1) ?? long.at(-1);
 }
 
-function durationOf({ fromMs, end }: Timed): number {
+function durationOf({ fromMs, end }: TimedSpan): number {
   return end.atMs - fromMs;
 }
 
 /** Returns how much of a wait lies within a request. */
-function overlapMs({ fromMs, end }: Timed, { atMs, ended = end }: Wait): number {
+function overlapMs({ fromMs, end }: TimedSpan, { atMs, ended = end }: Wait): number {
   return Math.min(ended.atMs, end.atMs) - Math.max(atMs, fromMs);
 }
 
-function totalOverlapMs(request: Timed, waits: readonly Wait[]): number {
+function totalOverlapMs(request: TimedSpan, waits: readonly Wait[]): number {
   return sumOf(waits, (wait) => overlapMs(request, wait));
 }
 
 /** Lists the longest waits on a request's critical path. */
-function explainRequest(run: FailedRun<unknown>, request: Timed, limit: number | undefined): Finding[] {
+function explainRequest(run: FailedRun<unknown>, request: TimedSpan, limit: number | undefined): Finding[] {
   const { fromMs, end } = request;
   const endedBy = byEnd(run.waits ?? []);
   const path = criticalPath(run, request, endedBy);
@@ -112,7 +112,7 @@ function explainRequest(run: FailedRun<unknown>, request: Timed, limit: number |
 }
 
 /** Follows the chain of causes back from a request's end to its start. */
-function criticalPath({ waits: all = [] }: FailedRun<unknown>, request: Timed, endedBy: EndedBy): Path {
+function criticalPath({ waits: all = [] }: FailedRun<unknown>, request: TimedSpan, endedBy: EndedBy): Path {
   const { fromMs, end } = request;
   let wait = endedBy.get(end.event);
   // A device observes a call before that call's wait ends.
@@ -134,7 +134,7 @@ function longestShares(path: Path): Share[] {
   return shares.filter((share, i) => i === 0 || isLarge(path, share)).slice(0, MAX_ROWS);
 }
 
-function isLarge(request: Timed, { ms }: Share): boolean {
+function isLarge(request: TimedSpan, { ms }: Share): boolean {
   return ms >= MIN_SHARE * durationOf(request);
 }
 
@@ -147,7 +147,7 @@ function repeatedSleeps(waits: readonly Wait[], endedBy: EndedBy): Wait[] {
 /** Returns a node's longest sleep of each kind during a request, longest first, without the kinds already shown. */
 function otherSleeps(
   run: FailedRun<unknown>,
-  request: Timed,
+  request: TimedSpan,
   node: NodeId,
   shown: readonly Share[],
 ): Share[] {

@@ -7,8 +7,8 @@ import type { FailedRun } from '../../suite/explainer.ts';
 import type { QuietStall } from '../../suite/quiet.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { firstOfEach } from '../../trace/groups.ts';
-import type { Sent, Wait } from '../../trace/record.ts';
-import { fateOf, IN_FLIGHT_MS, outageOf } from '../calls.ts';
+import type { SentFact, Wait } from '../../trace/record.ts';
+import { messageOutcomeOf, IN_FLIGHT_MS, outageOf } from '../calls.ts';
 import { factsOf, leadOf } from '../facts.ts';
 import { outagesOf } from '../outages.ts';
 import { lengthOf, type Share } from './describe.ts';
@@ -49,7 +49,7 @@ export function delayingWaits(
     if (kind === 'timer' && isExplained) return lengthMs >= longMs && !hasSentDuring(run, wait);
     if (call === undefined) return error !== undefined || lengthMs >= longMs;
     if (isLeftByEarlierFault(run, period, wait, call)) return false;
-    if (fateOf(call) === 'answered') return lengthMs >= Math.min(longMs, SLOW_CALL_MS);
+    if (messageOutcomeOf(call) === 'answered') return lengthMs >= Math.min(longMs, SLOW_CALL_MS);
     return !replaced.has(wait);
   });
 }
@@ -154,9 +154,9 @@ function replacedCalls(run: FailedRun<unknown>, waits: readonly Wait[]): Set<Wai
   for (const wait of latestFirst) {
     const { call, lines, atMs } = wait;
     // A handler that never replies is stuck, whatever happens to later calls.
-    if (call === undefined || fateOf(call) === 'no reply') continue;
+    if (call === undefined || messageOutcomeOf(call) === 'no reply') continue;
     const link = `${call.node} ${call.to} ${call.method} ${lines[0]?.id}`;
-    if (fateOf(call) === 'answered') {
+    if (messageOutcomeOf(call) === 'answered') {
       nextAnsweredMs.set(link, atMs);
       continue;
     }
@@ -167,7 +167,7 @@ function replacedCalls(run: FailedRun<unknown>, waits: readonly Wait[]): Set<Wai
 }
 
 /** An earlier fault leaves calls behind. If they ended early in the period, they didn't hold anything up. */
-function isLeftByEarlierFault(run: FailedRun<unknown>, period: Period, wait: Wait, call: Sent): boolean {
+function isLeftByEarlierFault(run: FailedRun<unknown>, period: Period, wait: Wait, call: SentFact): boolean {
   return wait.atMs < period.fromMs && hasEndedInFirstHalf(period, wait) && outageOf(run, call) !== undefined;
 }
 

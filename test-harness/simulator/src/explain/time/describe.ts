@@ -4,8 +4,8 @@ import type { Sentence } from '@lockstep/sentences';
 import type { Evidence, FailedRun } from '../../suite/explainer.ts';
 import type { Stall } from '../../suite/verdict.ts';
 import { formatMs } from '../../text/index.ts';
-import { isOnlyTimed, type Sent, type Wait } from '../../trace/record.ts';
-import { fateOf, methodOf, outcomeOf, placeOf } from '../calls.ts';
+import { isOnlyTimed, type SentFact, type Wait } from '../../trace/record.ts';
+import { messageOutcomeOf, methodOf, outcomeOf, placeOf } from '../calls.ts';
 import { leadOf, listNodes } from '../facts.ts';
 import { quoteBriefly } from '../values.ts';
 import { say } from '../words.ts';
@@ -48,7 +48,7 @@ export function awaitedNodes(run: FailedRun<unknown>): readonly NodeId[] {
 export function kindOfWait(wait: Wait): string {
   const { kind, name, call, lines, error } = wait;
   const callee = call === undefined ? name : methodOf(call);
-  const fate = kind === 'call' && call !== undefined ? fateOf(call) : '';
+  const fate = kind === 'call' && call !== undefined ? messageOutcomeOf(call) : '';
   // Unrelated code often waits in the same helper, so the caller counts too.
   const depth = isSuspended(wait) ? 2 : 1;
   const place = lines.slice(0, depth).map((line) => line.name);
@@ -121,7 +121,7 @@ function describeWait(run: FailedRun<unknown>, wait: Wait, previous: Wait | unde
   return say(isOpen ? 'waiting/open' : 'waiting/device', values);
 }
 
-function describeCall(run: FailedRun<unknown>, wait: Wait, call: Sent): Sentence {
+function describeCall(run: FailedRun<unknown>, wait: Wait, call: SentFact): Sentence {
   const { node, to, atMs, deadlineMs } = call;
   const values = { node, to, method: methodOf(call), time: formatMs(lengthOf(run, wait)) };
   if (wait.kind === 'request' || wait.kind === 'reply') return say(`waiting/${wait.kind}`, values);
@@ -130,7 +130,10 @@ function describeCall(run: FailedRun<unknown>, wait: Wait, call: Sent): Sentence
   return say('waiting/call', { ...values, outcome: outcomeOf(call, run), end });
 }
 
-function stateOfCall({ ended }: Wait, { atMs, deadlineMs }: Sent): 'open' | 'endless' | 'ended' | 'timeout' {
+function stateOfCall(
+  { ended }: Wait,
+  { atMs, deadlineMs }: SentFact,
+): 'open' | 'endless' | 'ended' | 'timeout' {
   if (ended !== undefined) return ended.atMs < deadlineMs ? 'ended' : 'timeout';
   return deadlineMs - atMs < NO_TIMEOUT_MS ? 'open' : 'endless';
 }

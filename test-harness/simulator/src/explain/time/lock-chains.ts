@@ -15,7 +15,7 @@ export interface Link {
 }
 
 /** Why a node's goroutines are stuck. All the others only queue up behind these links. */
-export interface Jam {
+export interface LockChain {
   readonly node: NodeId;
   /** A `cycle` with one link is a goroutine that waits for itself. A `blocked` holder may still wake up. */
   readonly kind: (typeof GRAVEST_FIRST)[number];
@@ -25,9 +25,9 @@ export interface Jam {
 const GRAVEST_FIRST = ['cycle', 'returned', 'blocked'] as const;
 
 /** Returns the jams that can have caused a failure: the gravest first, and among those the oldest. */
-export function jamsIn(run: FailedRun<unknown>): Jam[] {
+export function lockChainsIn(run: FailedRun<unknown>): LockChain[] {
   const { violation, locks = [] } = run;
-  const jams: Jam[] = [];
+  const jams: LockChain[] = [];
   for (const { node, isUp, waits } of locks) {
     // A stuck server can't make another one break a safety rule.
     if (violation.kind !== 'liveness' && violation.node !== node) continue;
@@ -55,20 +55,20 @@ export function jamsIn(run: FailedRun<unknown>): Jam[] {
     };
     for (const wait of waits) if (isOld(wait.since)) follow(wait, []);
   }
-  const rank = ({ kind }: Jam): number => GRAVEST_FIRST.indexOf(kind);
+  const rank = ({ kind }: LockChain): number => GRAVEST_FIRST.indexOf(kind);
   return jams.sort((a, b) => rank(a) - rank(b) || beganAt(a).atMs - beganAt(b).atMs);
 }
 
 /** Returns the start of a jam's first wait. */
-export function beganAt({ links }: Jam): Stamp {
+export function beganAt({ links }: LockChain): Stamp {
   return links
     .map(({ wait }) => wait.since)
     .reduce((first, since) => (since.atMs < first.atMs ? since : first));
 }
 
 /** Returns a jam that can never end, if a test has waited in vain. */
-export function deadlockIn(run: FailedRun<unknown>): Jam | undefined {
-  const [jam] = run.violation.kind === 'liveness' ? jamsIn(run) : [];
+export function deadlockIn(run: FailedRun<unknown>): LockChain | undefined {
+  const [jam] = run.violation.kind === 'liveness' ? lockChainsIn(run) : [];
   return jam?.kind === 'blocked' ? undefined : jam;
 }
 

@@ -5,16 +5,19 @@ import type { LockUse } from '../../trace/locks.ts';
 import type { Line } from '../../trace/record.ts';
 import { placeOf } from '../calls.ts';
 import { say } from '../words.ts';
-import { jamsIn, type Jam, type Link } from './lock-chains.ts';
+import { lockChainsIn, type LockChain, type Link } from './lock-chains.ts';
 
 /** Names the holder behind the gravest long wait for a lock, on a node that may still answer other requests. */
 export function heldLock(run: FailedRun<unknown>): Finding[] {
-  const [jam] = run.violation.kind === 'liveness' ? jamsIn(run) : [];
-  return jam === undefined ? [] : [describeJam(run, jam)];
+  const [jam] = run.violation.kind === 'liveness' ? lockChainsIn(run) : [];
+  return jam === undefined ? [] : [describeLockChain(run, jam)];
 }
 
 /** Returns a summary, and rows for each lock: who took it, who waits for it, and what its holder is doing. */
-export function describeJam(run: FailedRun<unknown>, jam: Jam): { summary: Sentence; evidence: Evidence[] } {
+export function describeLockChain(
+  run: FailedRun<unknown>,
+  jam: LockChain,
+): { summary: Sentence; evidence: Evidence[] } {
   const evidence = jam.links.flatMap((link) => describeLink(jam, link));
   const [{ holder }] = jam.links;
   if (jam.kind === 'blocked' && holder.now !== 'returned') {
@@ -35,7 +38,7 @@ export function describeJam(run: FailedRun<unknown>, jam: Jam): { summary: Sente
   return { summary: summaryOf(jam), evidence };
 }
 
-function summaryOf({ node, kind, links }: Jam): Sentence {
+function summaryOf({ node, kind, links }: LockChain): Sentence {
   const [{ wait, holder }] = links;
   const taken = nameOf(holder);
   if (kind === 'returned') return say('deadlock/returned', { node, taken });
@@ -51,7 +54,7 @@ function summaryOf({ node, kind, links }: Jam): Sentence {
   return say('lock/held', { node, taken, what: say(`on/${on ?? 'other'}`, {}) });
 }
 
-function describeLink({ node, kind }: Jam, { wait, holder }: Link): Evidence[] {
+function describeLink({ node, kind }: LockChain, { wait, holder }: Link): Evidence[] {
   const { goroutine } = wait;
   const waits =
     goroutine === holder.goroutine

@@ -14,7 +14,7 @@ import { say } from '../words.ts';
 import { delayingWaits, isHarmlessTimer, SLOW_CALL_MS, type Period } from './delaying-waits.ts';
 import { byEnd, describeShare, kindOfWait, type EndedBy, type Share } from './describe.ts';
 import { deadlockIn } from './lock-chains.ts';
-import { mostTelling } from './wait-ranks.ts';
+import { mostRelevantShares } from './wait-ranks.ts';
 
 /** How far back we look if the test doesn't say when it began to wait, in ms. */
 const DEFAULT_PERIOD_MS = 5_000;
@@ -38,7 +38,7 @@ export function longestWaits(
   if (period === undefined || deadlockIn(run) !== undefined) return [];
   const endedBy = byEnd(run.waits ?? []);
   const waits = ofUnansweredRequest(run, delayingWaits(run, period, layers, isExplained), endedBy);
-  const shares = mostTelling(run, longShares(run, period, waits), isExplained);
+  const shares = mostRelevantShares(run, longShares(run, period, waits), isExplained);
   const evidence = shares.map((share) => describeShare(run, share, endedBy));
 
   // Most waits are only suspects, but a nil channel never recovers.

@@ -7,7 +7,7 @@ import { firstOfEach } from '../../trace/groups.ts';
 import { isOnlyTimed, type Wait } from '../../trace/record.ts';
 import { outageOf } from '../calls.ts';
 import { awaitedNodes, isSuspended, lengthOf, type Share } from './describe.ts';
-import { jamsIn } from './lock-chains.ts';
+import { lockChainsIn } from './lock-chains.ts';
 
 const MAX_ROWS = 4;
 
@@ -43,7 +43,7 @@ interface Ranked extends Share {
 }
 
 /** Picks the shares for a report, starting with the likeliest cause. */
-export function mostTelling(
+export function mostRelevantShares(
   run: FailedRun<unknown>,
   shares: readonly Share[],
   isExplained: boolean,
@@ -81,7 +81,7 @@ function rankOf(run: FailedRun<unknown>, share: Share, locks: readonly Wait[]): 
     // Idle loops and calls to unreachable nodes also stay open, so they are less likely to be the holder.
     if (isMidWork || first.ended !== undefined) return RANK.deadlock;
     // If the record names the holder, there is nothing to guess.
-    if (!jamsIn(run).some(({ node }) => node === first.node)) return RANK.possibleHolder;
+    if (!lockChainsIn(run).some(({ node }) => node === first.node)) return RANK.possibleHolder;
   }
 
   const nodes = awaitedNodes(run);

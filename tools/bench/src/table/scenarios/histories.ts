@@ -1,5 +1,5 @@
 /* `lockstep check`. Its floor is a program that only parses the same file. */
-import { asLines, historyOf, type Recorded } from '../../history.ts';
+import { asLines, historyOf, type HistoryLine } from '../../history.ts';
 import type { Scenario, Trial } from '../trial.ts';
 
 const SIZE = [20_000, 'operations'] as const;
@@ -9,7 +9,7 @@ function generate(
   { size, random }: Trial,
   model: 'kv' | 'register' | 'queue' | 'counter',
   keys: number,
-): Recorded[] {
+): HistoryLine[] {
   // A history without a read is refused, so even the warm-up needs some operations.
   return historyOf({ model, operations: Math.max(size, 100), clients: 10, keys, values: Infinity }, random);
 }
@@ -28,14 +28,14 @@ async function check(
 }
 
 /** Makes a read near the end return the first value that was written to its key. */
-function withStaleRead(history: readonly Recorded[]): Recorded[] {
+function withStaleRead(history: readonly HistoryLine[]): HistoryLine[] {
   const read = history.findLast(({ op }) => op === 'get');
   const first = history.find(({ op, key }) => op === 'put' && key === read?.key);
   return history.map((operation) => (operation === read ? { ...operation, out: first?.arg } : operation));
 }
 
 /** Jepsen records the start and the end of an operation separately. */
-function asJepsen(history: readonly Recorded[]): string {
+function asJepsen(history: readonly HistoryLine[]): string {
   const entries = history.flatMap(({ client, op, arg, out, call, ret }) => {
     const entry = (type: string, value: unknown): string =>
       `{:type :${type}, :process ${client}, :f :${op}, :value ${typeof value === 'number' ? value : 'nil'}}\n`;

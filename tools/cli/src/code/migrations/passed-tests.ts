@@ -1,6 +1,6 @@
 /* Up to 1.9.0, the cache had only a list of the tests that a solution had passed. It becomes a record of ticks. */
-import type { Plan, Ticks } from '@lockstep/handouts/progress';
-import type { Loaded } from '@lockstep/runs';
+import type { Plan, PassedIds } from '@lockstep/handouts/progress';
+import type { LoadedImplementation } from '@lockstep/runs';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
@@ -10,9 +10,9 @@ import { join } from 'node:path';
 export function ticksOfPassedList(
   lab: string,
   folderId: string,
-  layers: Loaded['layers'],
+  layers: LoadedImplementation['layers'],
   { steps }: Plan,
-): Ticks | undefined {
+): PassedIds | undefined {
   const below = Object.values(layers).flatMap((layer) => layer.path ?? layer.lab ?? []);
   const key = createHash('sha256')
     .update([folderId, ...below].join('\n'))

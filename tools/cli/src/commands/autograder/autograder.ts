@@ -12,7 +12,7 @@ import { tarballManifest } from '../../system/manifest.ts';
 import { makePrograms, manifestOf, packageFiles } from '../../system/package-files.ts';
 import { writeOutput } from '../../system/write-output.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { privateFiles, settingsFiles } from './settings-files.ts';
 
 /** The options of `lockstep autograder`. */
@@ -55,7 +55,9 @@ export async function buildAutograder(io: Io, options: AutograderOptions): Promi
   if (taken !== undefined)
     throw new UsageError(`The autograder has a file "${taken}" of its own. Rename yours.`);
   writeOutput(to, zipSync({ ...Object.fromEntries(settings), ...own }), { isPrivate: true });
-  io.out(said(io, `Upload ${to} under "Configure Autograder". It contains the secret, so keep it private.`));
+  io.out(
+    localize(io, `Upload ${to} under "Configure Autograder". It contains the secret, so keep it private.`),
+  );
   return EXIT.ok;
 }
 

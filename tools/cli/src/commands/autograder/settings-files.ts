@@ -1,6 +1,6 @@
 /* Collects what an autograder needs to grade as the teacher does, and nothing else of the term's folder. */
 import {
-  BadGrading,
+  GradingError,
   importsOf,
   portableSettings,
   readGradingConfig,
@@ -17,7 +17,7 @@ import { usableLabs } from '../../labs/choose.ts';
 
 const SECRET = 'autograder-secret';
 
-/** Returns the settings, their lock file, the secret and the files that they name, by path. Throws `BadGrading`. */
+/** Returns the settings, their lock file, the secret and the files that they name, by path. Throws `GradingError`. */
 export async function settingsFiles(
   file: string,
   assignment: string | undefined,
@@ -25,14 +25,14 @@ export async function settingsFiles(
   const whole = readGradingConfig(file);
   const read = chooseAssignment(whole, assignment);
   if ((read.config.termLateDays ?? read.config.termLateHours) !== undefined)
-    throw new BadGrading(
+    throw new GradingError(
       "An autograder can't know how much of the term's allowance for late work a student has left. Export the " +
         'submissions from Gradescope, and grade them with "lockstep grade".',
     );
   const published = await findPublished(file, read);
   const lock = lockFileOf(file);
   if (published !== undefined && !existsSync(lock))
-    throw new BadGrading(`The autograder needs ${lock}. To write it, run: ${courseCommand(file)}`);
+    throw new GradingError(`The autograder needs ${lock}. To write it, run: ${courseCommand(file)}`);
   await checkAssignments(read, await usableLabs(), published);
   const files = new Map(namedFiles(read));
   const secret = readSecret(
@@ -69,10 +69,10 @@ function namedFiles({
   );
   const outside = [...lists, ...suites, ...paths].find((path) => isAbsolute(path) || path.startsWith('../'));
   if (outside !== undefined)
-    throw new BadGrading(
+    throw new GradingError(
       `The autograder gets only files in the settings' folder. Move ${outside} there, and use a relative path.`,
     );
   const missing = paths.find((path) => !existsSync(resolve(folder, path)));
-  if (missing !== undefined) throw new BadGrading(`The settings name ${missing}, which doesn't exist.`);
+  if (missing !== undefined) throw new GradingError(`The settings name ${missing}, which doesn't exist.`);
   return paths.map((path) => [path, readFileSync(resolve(folder, path))]);
 }

@@ -1,9 +1,9 @@
 import { checkBackup, ClusterRefused, restoreBackup, takeBackup } from '@lockstep/cluster';
 import { ignoreInGit } from '@lockstep/files';
-import { demandUnix } from '../../system/real-processes.ts';
+import { requireUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { readPassword } from '../../terminal/first-line.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { shellWord, shortPath } from '../../terminal/shell.ts';
 
 /** The options of `lockstep backup`. */
@@ -34,16 +34,16 @@ export async function backup(io: Io, file: string, options: BackupOptions): Prom
 
 /** Prepares a folder from a backup. */
 export async function restore(io: Io, file: string, options: RestoreOptions): Promise<number> {
-  demandUnix();
+  requireUnix();
   const { header } = await refusing(checkBackup(file));
   const { system } = header.kind;
   const data = options.data ?? `.lockstep/run/${system}`;
   ignoreInGit(data);
   await refusing(restoreBackup(file, data));
   const { bold } = io.colors;
-  io.out(said(io, `restored ${shortPath(data)} from the backup taken at ${header.taken}`));
+  io.out(localize(io, `restored ${shortPath(data)} from the backup taken at ${header.taken}`));
   const start = bold(`lockstep run ${system} --data ${shellWord(shortPath(data))}`);
-  io.out(said(io, `start it with ${start}, plus the options that you used before`));
+  io.out(localize(io, `start it with ${start}, plus the options that you used before`));
   return EXIT.ok;
 }
 

@@ -1,11 +1,11 @@
 import { ClusterRefused, followCluster, type BackupHeader } from '@lockstep/cluster';
 import { ignoreInGit } from '@lockstep/files';
 import { runCommand } from '../../code/run-command.ts';
-import { demandUnix } from '../../system/real-processes.ts';
+import { requireUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { readPassword } from '../../terminal/first-line.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import type { BackupOptions, RestoreOptions } from './backup.ts';
 
@@ -14,7 +14,7 @@ const WARN_AFTER_MS = 5_000;
 
 /** Keeps a folder in sync with a running cluster until Ctrl-C. */
 export async function standby(io: Io, options: BackupOptions & Required<RestoreOptions>): Promise<number> {
-  demandUnix();
+  requireUnix();
   const { host, port, data } = options;
   const { bold, dim } = io.colors;
   const where = `${host}:${port}`;
@@ -39,7 +39,7 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
         data,
         signal,
         followed: ({ kind }, polledAt) => {
-          lag = said(io, `${folder} may lack the writes since ${polledAt.toISOString()}`);
+          lag = localize(io, `${folder} may lack the writes since ${polledAt.toISOString()}`);
           clearTimeout(warning);
           warning = setTimeout(warn, WARN_AFTER_MS);
           copied = kind;
@@ -47,7 +47,7 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
         },
         kept: (earlier) =>
           io.out(
-            said(
+            localize(
               io,
               `an older Lockstep wrote ${folder}, so it gets a whole new copy; ${shortPath(earlier)} keeps the old one`,
             ),
@@ -63,14 +63,19 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
     if (lag !== '') io.out(lag);
   }
   if (copied === undefined) {
-    io.out(said(io, 'stopped; no data was received'));
+    io.out(localize(io, 'stopped; no data was received'));
     return EXIT.unknown;
   }
   const size = sizeOf(copied);
-  io.out(said(io, `stopped; to take over, run ${bold(runCommand(io, copied, { ...size, data: folder }))}`));
+  io.out(
+    localize(io, `stopped; to take over, run ${bold(runCommand(io, copied, { ...size, data: folder }))}`),
+  );
   if ('peers' in size)
     io.out(
-      said(io, "first copy the folder to every node; fill in the node's name, the addresses and the secret"),
+      localize(
+        io,
+        "first copy the folder to every node; fill in the node's name, the addresses and the secret",
+      ),
     );
   return EXIT.ok;
 }

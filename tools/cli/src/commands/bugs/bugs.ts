@@ -1,4 +1,12 @@
-import { engine, homeSeed, jobBase, ReferenceShelf, runMany, testsOf, type Loaded } from '@lockstep/runs';
+import {
+  engine,
+  localSeed,
+  jobBase,
+  ReferenceCache,
+  runMany,
+  testsOf,
+  type LoadedImplementation,
+} from '@lockstep/runs';
 import { ChildKeeper, type Job, type LabInfo } from '@lockstep/test-harness/runner';
 import type { z } from 'zod';
 import { buildWithBug } from '../../code/load.ts';
@@ -8,7 +16,7 @@ import { findLab, generalOf, usableLabs } from '../../labs/choose.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { asInternalError } from '../../terminal/internal-error.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs, GRADER_SEEDS } from '../../terminal/options.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { count } from '../../terminal/table.ts';
@@ -39,7 +47,7 @@ export async function bugs(io: Io, labId: string, options: BugsOptions): Promise
   if (catalogue.length === 0)
     throw new UsageError(`${lab.title} has no bugs in its catalogue yet (labs/${lab.id}/bugs).`);
   if (options.refresh === true) return refreshBugs(io, labs, lab, catalogue);
-  const layers = await new ReferenceShelf(engine, labs).layersOf(lab);
+  const layers = await new ReferenceCache(engine, labs).layersOf(lab);
   const reports: BugReport[] = [];
   const isInterrupted = await interruptible((signal) =>
     tryAll(io, { labs, lab, layers }, catalogue, options, signal, reports),
@@ -55,7 +63,7 @@ export async function bugs(io: Io, labId: string, options: BugsOptions): Promise
 /** Tests each bug in turn and appends to `reports`. Returns true if it was interrupted. */
 async function tryAll(
   io: Io,
-  { labs, lab, layers }: Pick<Loaded, 'lab' | 'layers'> & { readonly labs: readonly LabInfo[] },
+  { labs, lab, layers }: Pick<LoadedImplementation, 'lab' | 'layers'> & { readonly labs: readonly LabInfo[] },
   catalogue: readonly CataloguedBug[],
   options: BugsOptions,
   signal: AbortSignal,
@@ -85,7 +93,7 @@ async function tryAll(
       return rows;
     };
   const reference = new ReferenceRuns(async (...runs) =>
-    runsOf(jobBase(await new ReferenceShelf(engine, labs).load(lab)), 'reference')(...runs),
+    runsOf(jobBase(await new ReferenceCache(engine, labs).load(lab)), 'reference')(...runs),
   );
   try {
     for (const { file, bug } of catalogue) {
@@ -101,7 +109,7 @@ async function tryAll(
       const report = reportOf(trial, tests, changesNoRun);
       reports.push(report);
       const caught = `caught with ${report.seedsCaught} of ${count(report.seeds, 'seed')}`;
-      progress.line(`${bug.id}: ${said(io, caught)}`);
+      progress.line(`${bug.id}: ${localize(io, caught)}`);
     }
     return false;
   } finally {
@@ -122,7 +130,7 @@ async function withBug(...args: Parameters<typeof buildWithBug>): ReturnType<typ
 }
 
 function seedsOf({ seeds, rate = 0 }: BugsOptions): { matrix: string[]; rate: string[] } {
-  const first = (n: number): string[] => Array.from({ length: n }, (_, i) => homeSeed(i));
+  const first = (n: number): string[] => Array.from({ length: n }, (_, i) => localSeed(i));
   return { matrix: first(seeds), rate: first(rate) };
 }
 

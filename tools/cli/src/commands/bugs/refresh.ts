@@ -8,7 +8,7 @@ import { basename, dirname, join } from 'node:path';
 import type { CataloguedBug } from '../../labs/catalogue.ts';
 import { findLab } from '../../labs/choose.ts';
 import { EXIT } from '../../terminal/exit.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { count } from '../../terminal/table.ts';
 import { changesBetween } from './carry-over.ts';
 
@@ -45,14 +45,16 @@ export function refreshBugs(
     }
     refreshed++;
     rewrite(file, outcome);
-    io.out(said(io, `${bug.id}: updated. Review the changes to ${basename(file)} before you commit them.`));
+    io.out(
+      localize(io, `${bug.id}: updated. Review the changes to ${basename(file)} before you commit them.`),
+    );
   }
   const kept = catalogue.length - refreshed - lost;
   const bugs = count(kept, 'bug');
   io.out(
     kept === 1
-      ? said(io, `${bugs} still applies, ${refreshed} updated, ${lost} to fix by hand.`)
-      : said(io, `${bugs} still apply, ${refreshed} updated, ${lost} to fix by hand.`),
+      ? localize(io, `${bugs} still applies, ${refreshed} updated, ${lost} to fix by hand.`)
+      : localize(io, `${bugs} still apply, ${refreshed} updated, ${lost} to fix by hand.`),
   );
   return lost === 0 ? EXIT.ok : EXIT.failed;
 }

@@ -1,6 +1,6 @@
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { labelOf } from '@lockstep/test-harness/trace';
-import { said, saidVerdict, type Io } from '../../terminal/io.ts';
+import { localize, localizeVerdict, type Io } from '../../terminal/io.ts';
 import { GRADER_SEEDS } from '../../terminal/options.ts';
 import { count, outOf, renderTable } from '../../terminal/table.ts';
 import type { BugReport } from './report.ts';
@@ -15,22 +15,22 @@ const MIN_SEEDS_FOR_INTERVAL = 50;
 export function showBugs(io: Io, reports: readonly BugReport[]): void {
   const rows = reports.flatMap((report) => [headOf(io, report), ...testsOf(io, report)]);
   const columns = [
-    { title: said(io, 'bug') },
-    { title: said(io, 'caught'), align: 'right' },
-    { title: said(io, `in ${GRADER_SEEDS} seeds`) },
-    { title: said(io, 'reason') },
+    { title: localize(io, 'bug') },
+    { title: localize(io, 'caught'), align: 'right' },
+    { title: localize(io, `in ${GRADER_SEEDS} seeds`) },
+    { title: localize(io, 'reason') },
   ] as const;
   io.out(renderTable(io, columns, rows));
   io.out('');
-  for (const line of summaryOf(reports)) io.out(io.colors.bold(said(io, line)));
+  for (const line of summaryOf(reports)) io.out(io.colors.bold(localize(io, line)));
 }
 
 function headOf(io: Io, { id, seeds, seedsCaught, chanceAtLeast, changesNoRun }: BugReport): string[] {
   const { bold, red, yellow } = io.colors;
   const chance = seeds < MIN_SEEDS_FOR_INTERVAL ? '' : `≥ ${percent(chanceAtLeast)}`;
   const isWeak = seeds >= MIN_SEEDS_FOR_INTERVAL && chanceAtLeast < WANTED_CHANCE;
-  const missed = red(said(io, changesNoRun === true ? 'not reached: no run differs' : 'not caught'));
-  const remark = seedsCaught === 0 ? missed : isWeak ? yellow(said(io, 'weak')) : '';
+  const missed = red(localize(io, changesNoRun === true ? 'not reached: no run differs' : 'not caught'));
+  const remark = seedsCaught === 0 ? missed : isWeak ? yellow(localize(io, 'weak')) : '';
   return [bold(id), outOf(io, seedsCaught, seeds), chance, remark];
 }
 
@@ -39,10 +39,10 @@ function testsOf(io: Io, { caughtBy }: BugReport): string[][] {
   return caughtBy.map((caught) => {
     const { test, seeds, furtherSeeds, isStated } = caught;
     const further = furtherSeeds === 0 ? '' : ` + ${furtherSeeds}`;
-    const reason = fit(visibleText(`${said(io, labelOf(caught))}: ${saidVerdict(io, caught)}`), room);
+    const reason = fit(visibleText(`${localize(io, labelOf(caught))}: ${localizeVerdict(io, caught)}`), room);
     const remark = isStated
       ? reason
-      : io.colors.yellow(`${said(io, 'not declared in the bug file')}: ${reason}`);
+      : io.colors.yellow(`${localize(io, 'not declared in the bug file')}: ${reason}`);
     return [`  ${test}`, `${seeds}${further}`, '', remark];
   });
 }

@@ -24,11 +24,11 @@ import { loadImplementation, type ImplementationOptions } from '../../code/load.
 import { onlySimulated } from '../../code/other-language.ts';
 import { checkHistory } from '../../histories/check.ts';
 import { findLab, usableLabs } from '../../labs/choose.ts';
-import { demandUnix } from '../../system/real-processes.ts';
+import { requireUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { readPassword } from '../../terminal/first-line.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { wordsOf } from '../../terminal/options.ts';
 import { shortPath } from '../../terminal/shell.ts';
 
@@ -53,7 +53,7 @@ const COPIES = 'copies';
 
 /** Injects faults into a store, and reports whether the clients' history is linearizable. */
 export async function chaos(io: Io, labId: string, options: ChaosCommandOptions): Promise<number> {
-  if (options.redis === undefined) demandUnix();
+  if (options.redis === undefined) requireUnix();
   const faults = faultsOf(labId, options);
   const target = await targetOf(labId, options);
   if (faults !== COPIES && faults.includes('groups') && 'system' in target && target.system !== 'shardkv')
@@ -63,8 +63,8 @@ export async function chaos(io: Io, labId: string, options: ChaosCommandOptions)
   ignoreInGit(folder);
   const view = new ChaosView(io);
   const { seconds } = options;
-  const causes = 'redis' in target ? said(io, 'clients alone') : [faults].flat().join(', ');
-  io.out(said(io, `${seconds} s of ${causes}; --seed ${seed}`));
+  const causes = 'redis' in target ? localize(io, 'clients alone') : [faults].flat().join(', ');
+  io.out(localize(io, `${seconds} s of ${causes}; --seed ${seed}`));
   if ('code' in target) io.out(describeCode(io, target.code));
   const run = { seed, folder, seconds, events: view };
   try {
@@ -101,16 +101,16 @@ async function copyFolders(io: Io, run: Run<CopiesOptions>): Promise<number> {
   const { outcome, isInterrupted } = await watched(view, (signal) => runCopies({ ...run, signal }));
   const { operations, scenes, refusals, violation } = outcome;
   const list = shortPath(join(folder, 'faults.txt'));
-  io.out(said(io, `${operations} operations, ${view.faults || said(io, 'no faults')}: ${list}`));
+  io.out(localize(io, `${operations} operations, ${view.faults || localize(io, 'no faults')}: ${list}`));
   if (violation !== undefined) {
     io.err(`chaos: ${visibleText(violation)}`);
     return EXIT.failed;
   }
   if (scenes > 0)
     io.out(
-      said(io, `No write was lost or mixed up. Refusals, each with its reason in that file: ${refusals}`),
+      localize(io, `No write was lost or mixed up. Refusals, each with its reason in that file: ${refusals}`),
     );
-  else io.err(said(io, 'chaos: no rollback or clone was checked. This is not a pass.'));
+  else io.err(localize(io, 'chaos: no rollback or clone was checked. This is not a pass.'));
   if (isInterrupted) return EXIT.interrupted;
   return scenes > 0 ? EXIT.ok : EXIT.unknown;
 }
@@ -119,13 +119,15 @@ async function injectFaults(io: Io, run: Run<ChaosOptions>): Promise<number> {
   const { folder, target, events: view } = run;
   const { outcome, isInterrupted } = await watched(view, (signal) => runChaos({ ...run, signal }));
   const list = shortPath(join(folder, 'faults.txt'));
-  io.out(said(io, `${outcome.operations} operations, ${view.faults || said(io, 'no faults')}: ${list}`));
+  io.out(
+    localize(io, `${outcome.operations} operations, ${view.faults || localize(io, 'no faults')}: ${list}`),
+  );
   const status = await judge(io, folder, outcome);
   if (status !== EXIT.ok) return status;
   const gap = gapIn(outcome, 'redis' in target || view.faults !== '');
   const unused = outcome.unused?.join(', ') ?? '';
-  if (gap !== undefined) io.err(said(io, gap));
-  else if (unused !== '') io.out(said(io, `These faults were never injected: ${unused}.`));
+  if (gap !== undefined) io.err(localize(io, gap));
+  else if (unused !== '') io.out(localize(io, `These faults were never injected: ${unused}.`));
   if (isInterrupted) return EXIT.interrupted;
   return gap === undefined ? EXIT.ok : EXIT.unknown;
 }
@@ -143,14 +145,14 @@ async function judge(
   { history, operations, writes, stuck }: ChaosOutcome,
 ): Promise<number> {
   if (operations === writes) {
-    if (stuck === undefined) io.err(said(io, 'chaos: no read got a reply.'));
-    else io.err(said(io, `chaos: no read got a reply: ${stuck}.`));
+    if (stuck === undefined) io.err(localize(io, 'chaos: no read got a reply.'));
+    else io.err(localize(io, `chaos: no read got a reply: ${stuck}.`));
     return stuck === undefined ? EXIT.unknown : EXIT.failed;
   }
   const html = join(folder, 'picture.html');
   const status = await checkHistory(io, shortPath(history), { model: 'kv', html, drawsViolationsOnly: true });
   if (stuck !== undefined)
-    io.err(said(io, `chaos: the store did not recover after the faults ended: ${stuck}.`));
+    io.err(localize(io, `chaos: the store did not recover after the faults ended: ${stuck}.`));
   return status === EXIT.ok && stuck !== undefined ? EXIT.failed : status;
 }
 

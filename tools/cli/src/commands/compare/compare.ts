@@ -1,6 +1,13 @@
 import { checkOutput, checkOutputFolder, hasMark, writeWhole } from '@lockstep/files';
 import { renderComparisonPage } from '@lockstep/grader';
-import { engine, failureContext, jobBase, ReferenceShelf, runMany, type Loaded } from '@lockstep/runs';
+import {
+  engine,
+  failureContext,
+  jobBase,
+  ReferenceCache,
+  runMany,
+  type LoadedImplementation,
+} from '@lockstep/runs';
 import { hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/trace';
 import { isRunPage, renderRunPage } from '@lockstep/viewer';
@@ -15,7 +22,7 @@ import { findLab, testIds, usableLabs } from '../../labs/choose.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { asInternalError } from '../../terminal/internal-error.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { renderTable } from '../../terminal/table.ts';
@@ -64,7 +71,7 @@ const NETWORKS_LEGEND =
 /** An algorithm to compare. */
 interface Contender {
   readonly lab: LabInfo;
-  readonly loaded: Loaded;
+  readonly loaded: LoadedImplementation;
 }
 
 /** Runs the same tests with the same seeds on several systems, and prints their costs. */
@@ -93,7 +100,7 @@ export async function compare(io: Io, ids: readonly string[], options: CompareOp
     if (options.pages !== undefined) await writePages(io, contenders, arena, figures, options, signal);
     const failed = contenders.filter((_, i) => columns[i]?.some(({ verdict }) => verdict.status === 'fail'));
     for (const { lab } of failed)
-      io.err(said(io, `${lab.title} failed the test. Its figures come only from the runs that passed.`));
+      io.err(localize(io, `${lab.title} failed the test. Its figures come only from the runs that passed.`));
     return failed.length === 0 ? EXIT.ok : EXIT.failed;
   });
 }
@@ -107,7 +114,7 @@ async function compareOnNetworks(
 ): Promise<number> {
   const contenders = await loadLogs(labs, chosen);
   const hasStore = labs.some(({ id }) => id === 'kv');
-  const kv = hasStore ? await new ReferenceShelf(engine, labs).bundleIfThere('kv') : undefined;
+  const kv = hasStore ? await new ReferenceCache(engine, labs).bundleIfThere('kv') : undefined;
   if (kv === undefined) throw notHere({ title: 'kv' });
   const logs = contenders.map(({ loaded }) => loaded.bundle);
   const { figuresOfNetworks, measureNetworks, WITH_PRE_VOTE } = await import('./partial-networks.ts');
@@ -122,7 +129,7 @@ async function compareOnNetworks(
     }
     const rows = costs.flatMap(({ network, plain, withPreVote }) => [
       { name: network, values: plain },
-      { name: `  ${said(io, WITH_PRE_VOTE)}`, values: withPreVote },
+      { name: `  ${localize(io, WITH_PRE_VOTE)}`, values: withPreVote },
     ]);
     const titles = contenders.map(({ lab }) => lab.title);
     show(io, titles, rows, NETWORKS_LEGEND);
@@ -156,7 +163,7 @@ async function loadLogs(labs: readonly LabInfo[], asked: readonly LabInfo[]): Pr
   const chosen = asked.length === 0 ? labs.filter(({ contract }) => contract === arena.contract) : asked;
   const notALog = chosen.find(({ contract }) => contract !== arena.contract);
   if (notALog !== undefined) throw new UsageError(`${notALog.title} isn't a replicated log.`);
-  const shelf = new ReferenceShelf(engine, labs);
+  const shelf = new ReferenceCache(engine, labs);
   return Promise.all(
     chosen.map(async (lab) => {
       const bundle = await shelf.bundleIfThere(lab.id);
@@ -187,14 +194,14 @@ function describe(
 function show(io: Io, titles: readonly string[], figures: readonly Figure[], legend: string): void {
   const columns = [
     { title: '' },
-    ...titles.map((title) => ({ title: said(io, title), align: 'right' as const })),
+    ...titles.map((title) => ({ title: localize(io, title), align: 'right' as const })),
   ];
   const rows = figures.map(({ name, values }) => [
-    said(io, name),
+    localize(io, name),
     ...values.map((value) => value?.toString() ?? '–'),
   ]);
   io.out(renderTable(io, columns, rows));
-  for (const line of wrap(said(io, legend), Math.min(io.columns, 110))) io.out(line);
+  for (const line of wrap(localize(io, legend), Math.min(io.columns, 110))) io.out(line);
 }
 
 function checkPages(contenders: readonly Contender[], { pages, force }: CompareOptions): void {
@@ -240,5 +247,5 @@ async function writePages(
   const index = join(folder, 'index.html');
   writeWhole(resolve(index), renderComparisonPage({ figures, runs, about }));
   const report = json === true ? io.err : io.out;
-  report(said(io, `To see the pages, open ${shortPath(resolve(index))}`));
+  report(localize(io, `To see the pages, open ${shortPath(resolve(index))}`));
 }

@@ -33,7 +33,7 @@ import { makePrograms } from '../../system/package-files.ts';
 import { readText } from '../../system/read-files.ts';
 import { ORIGINALS } from '../../system/installation.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { wordsOf } from '../../terminal/options.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { commandsLackingIn, packEdition, type Edition } from './edition.ts';
@@ -47,7 +47,7 @@ import {
 } from './handouts.ts';
 import { finishWrites, writeTogether } from './journal.ts';
 import { planUpdate, type Texts } from './merge.ts';
-import { publishedIn, readPrevious, type Previous } from './previous.ts';
+import { publishedIn, readPrevious, type PreviousCourse } from './previous.ts';
 import { recordCourse } from './record.ts';
 import {
   reportCatalogues,
@@ -92,7 +92,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const all = withStandIns(await engine.discoverLabs(), read);
   const finished = finishWrites(target);
   if (finished !== undefined && finished.length > 0)
-    io.out(said(io, `Finished an interrupted command, which had yet to write ${finished.join(', ')}.`));
+    io.out(localize(io, `Finished an interrupted command, which had yet to write ${finished.join(', ')}.`));
   if (finished === undefined || options.update === true) checkFolder(target, options.update === true);
   const previous = await readPrevious(target, all);
   const { config } = options;
@@ -145,7 +145,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
     if (existsSync(work)) refreshTypes(io, work);
   for (const name of previous.tarballs) if (name !== tarball) rmSync(join(target, 'lockstep', name));
   for (const [id, part] of Object.entries(solutions))
-    io.out(said(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
+    io.out(localize(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
   reportTerms(io, labs, terms, read, options.update === true);
   reportCatalogues(io, terms, today, config !== undefined);
   if (options.update === true) reportUpdate(io, target, labs, previous, update);
@@ -166,7 +166,7 @@ function workFilesToWrite(io: Io, course: string, lab: LabInfo, isNew: boolean):
 async function nextTerms(
   read: ReadConfig | undefined,
   labs: readonly LabInfo[],
-  previous: Previous,
+  previous: PreviousCourse,
   published: readonly Publication[] | undefined,
   today: ReadonlyMap<string, Catalogue>,
 ): Promise<Map<string, RecordedCourseTerms>> {
@@ -206,7 +206,7 @@ function givenReferences(
   target: string,
   { reference }: CourseOptions,
   labs: readonly LabInfo[],
-  previous: Previous,
+  previous: PreviousCourse,
 ): string[] {
   const added = labs.filter((lab) => !previous.labs.includes(lab)).map(({ id }) => id);
   const kept = (readManifest(target).lockstep?.references ?? []).filter((id) => !added.includes(id));
@@ -214,7 +214,11 @@ function givenReferences(
 }
 
 /** A reference stays in the course's Git history, so the teacher must ask for it. Students may have it already. */
-function refuseUnaskedReferences({ below }: Edition, given: readonly LabInfo[], previous: Previous): void {
+function refuseUnaskedReferences(
+  { below }: Edition,
+  given: readonly LabInfo[],
+  previous: PreviousCourse,
+): void {
   const unasked = below.filter((lab) => !given.includes(lab) && !previous.references.includes(lab));
   if (unasked.length === 0) return;
   const ids = unasked.map(({ id }) => id).join(',');
@@ -226,7 +230,7 @@ function refuseUnaskedReferences({ below }: Edition, given: readonly LabInfo[], 
 }
 
 /** A reference may contain part of the solution to another lab, which the teacher hasn't asked to give away. */
-function refuseSharedCode({ own, below }: Edition, previous: Previous): void {
+function refuseSharedCode({ own, below }: Edition, previous: PreviousCourse): void {
   const added = below.filter((lab) => !previous.references.includes(lab));
   for (const lab of added) {
     const ids = own.flatMap((other) => (sharesCode(lab, other) ? other.id : [])).join(', ');
@@ -296,7 +300,7 @@ export function handoutsOf(
  */
 function chooseLabs(
   all: readonly LabInfo[],
-  previous: Previous,
+  previous: PreviousCourse,
   { labs, update }: CourseOptions,
   read: ReadConfig | undefined,
 ): LabInfo[] {

@@ -17,7 +17,7 @@ import type { Texts } from './merge.ts';
 import { upgradeEdition } from './migrations/edition.ts';
 
 /** What the last `lockstep course` put into a course. */
-export interface Previous {
+export interface PreviousCourse {
   /** The names of the tarballs. */
   readonly tarballs: readonly string[];
   readonly labs: readonly LabInfo[];
@@ -32,7 +32,7 @@ export interface Previous {
 }
 
 /** Reads a course's edition. For a new course, everything is empty. */
-export async function readPrevious(target: string, all: readonly LabInfo[]): Promise<Previous> {
+export async function readPrevious(target: string, all: readonly LabInfo[]): Promise<PreviousCourse> {
   const files = upgradeEdition(target, await readEdition(target), all);
   const terms = termsIn(files);
   const originals = new Map(
@@ -63,13 +63,13 @@ export async function readPrevious(target: string, all: readonly LabInfo[]): Pro
 }
 
 /** Returns the tests that students have for a lab without terms. */
-export function stockCatalogue({ files }: Previous, lab: string): Catalogue | undefined {
+export function stockCatalogue({ files }: PreviousCourse, lab: string): Catalogue | undefined {
   const text = files.get(`labs/${lab}/${STOCK_CATALOGUE}`);
   return text === undefined ? undefined : (JSON.parse(text) as Catalogue);
 }
 
 /** Lists what a course has published. A lab without terms has the stock tests of its edition. */
-export function publishedIn(previous: Previous): Publication[] {
+export function publishedIn(previous: PreviousCourse): Publication[] {
   const stock = previous.labs.flatMap(({ id }) => {
     const catalogue = stockCatalogue(previous, id);
     return catalogue === undefined ? [] : { lab: id, catalogue, points: catalogue.tests ?? {} };

@@ -1,5 +1,5 @@
 /* Keeps the lock file equal to the course that students have, and says what an update changes for them. */
-import { BadGrading } from '@lockstep/grader';
+import { GradingError } from '@lockstep/grader';
 import { compareTerms } from '@lockstep/grader/terms';
 import { realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -14,7 +14,7 @@ import { lockFileOf, readLock, writeLock, type Lock } from '../../grading/lock-f
 import { tarballsOf } from '../../labs/course-edition.ts';
 import { isFullDisk } from '../../system/full-disk.ts';
 import { portablePath } from '../../system/portable-path.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { shortPath } from '../../terminal/shell.ts';
 
 type ByLab = ReadonlyMap<string, RecordedCourseTerms>;
@@ -22,7 +22,7 @@ type ByLab = ReadonlyMap<string, RecordedCourseTerms>;
 /** Prints the changed terms, and writes the lock file unless it records another course. */
 export function recordCourse(io: Io, config: string, target: string, old: ByLab, terms: ByLab): void {
   const [before, after] = [publicationsIn(old), publicationsIn(terms)];
-  const warn = (text: string): void => io.err(io.errColors.yellow(said(io, text)));
+  const warn = (text: string): void => io.err(io.errColors.yellow(localize(io, text)));
   const file = lockFileOf(config);
   const lock = readableLock(config);
   const isOwn = lock === undefined || recordsCourse(lock, dirname(file), target, before);
@@ -48,7 +48,7 @@ export function recordCourse(io: Io, config: string, target: string, old: ByLab,
   try {
     const revised = changes.length > 0 && { revision: (lock?.revision ?? 0) + 1 };
     writeLock(config, { ...lock, ...revised, course: portablePath(dirname(file), target), published: after });
-    io.out(said(io, `${file} records the students' terms for the grader. Keep it beside the settings.`));
+    io.out(localize(io, `${file} records the students' terms for the grader. Keep it beside the settings.`));
   } catch (error) {
     if (isFullDisk((error as Error).message)) throw error;
     warn(
@@ -63,7 +63,7 @@ function readableLock(config: string): Lock | undefined {
   try {
     return readLock(config);
   } catch (error) {
-    if (error instanceof BadGrading) return undefined;
+    if (error instanceof GradingError) return undefined;
     throw error;
   }
 }

@@ -6,16 +6,16 @@ import { visibleLines } from '@lockstep/test-harness/text';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { publicationsIn, type RecordedCourseTerms } from '../../grading/course-terms.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { ownCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 import type { Edition } from './edition.ts';
 import { CONFLICT, type Update } from './merge.ts';
-import type { Previous } from './previous.ts';
+import type { PreviousCourse } from './previous.ts';
 import { isCurrent } from './terms.ts';
 
 /** Warns if students already have code of ours that gives away a new lab. */
-export function warnOfReferences(io: Io, { own }: Edition, previous: Previous): void {
-  const warn = (text: string): void => io.err(io.errColors.yellow(said(io, text)));
+export function warnOfReferences(io: Io, { own }: Edition, previous: PreviousCourse): void {
+  const warn = (text: string): void => io.err(io.errColors.yellow(localize(io, text)));
   const added = own.filter((one) => !previous.labs.includes(one));
   for (const lab of added.filter((one) => previous.references.some((shipped) => sharesCode(shipped, one))))
     warn(
@@ -39,7 +39,7 @@ export function reportTerms(
   read: ReadConfig | undefined,
   isUpdate: boolean,
 ): void {
-  const say = (text: string): void => io.out(said(io, text));
+  const say = (text: string): void => io.out(localize(io, text));
   const listed = read?.config.labs;
   if (read === undefined && terms.size > 0)
     say('The graded tests, points and due dates are unchanged. To change them, use --config.');
@@ -71,7 +71,7 @@ export function reportCatalogues(
   today: ReadonlyMap<string, Catalogue>,
   hasSettings: boolean,
 ): void {
-  const say = (text: string): void => io.out(said(io, text));
+  const say = (text: string): void => io.out(localize(io, text));
   const published = publicationsIn(terms);
   const kept = published.filter(({ lab, catalogue }) => !isCurrent(catalogue, today.get(lab)));
   const names = kept.map(({ lab, assignment = lab }) => assignment).join(', ');
@@ -98,10 +98,10 @@ export function reportUpdate(
   io: Io,
   target: string,
   labs: readonly LabInfo[],
-  previous: Previous,
+  previous: PreviousCourse,
   { added, deleted, merged, conflicts, misstated }: Update,
 ): void {
-  const say = (text: string): void => io.out(said(io, text));
+  const say = (text: string): void => io.out(localize(io, text));
   say(`Updated Lockstep, the suites and the handouts in ${shortPath(target)}.`);
   if (merged.length > 0) say(`Kept your edits in ${merged.join(', ')}.`);
   if (deleted.length > 0) say(`These files have changed, but stay deleted: ${deleted.join(', ')}.`);
@@ -158,12 +158,14 @@ export function reportCourse(
 ): void {
   const path = shortPath(target);
   const layered = labs.filter((lab) => own.some(({ id }) => ownLayersOf(lab).includes(id)));
-  io.out(said(io, `Wrote the course to ${path}: ${labs.map(({ title }) => said(io, title)).join(', ')}.`));
+  io.out(
+    localize(io, `Wrote the course to ${path}: ${labs.map(({ title }) => localize(io, title)).join(', ')}.`),
+  );
   for (const lab of layered) {
-    io.out(said(io, `${lab.title} runs on the student's own ${ownLayersOf(lab).join(', ')}.`));
+    io.out(localize(io, `${lab.title} runs on the student's own ${ownLayersOf(lab).join(', ')}.`));
   }
   io.out('');
-  io.out(said(io, 'Next: publish the folder as your own repository. To grade the submissions, run'));
+  io.out(localize(io, 'Next: publish the folder as your own repository. To grade the submissions, run'));
   const settings = config === undefined ? '' : ` --config ${shellWord(config)}`;
   const work = assignment === undefined ? `--lab ${labs[0]?.id ?? 'raft'}` : `--assignment ${assignment}`;
   io.out(`  ${ownCommand()} grade CLASS ${work}${settings}`);
@@ -171,6 +173,8 @@ export function reportCourse(
     const [id = 'raft'] = layered[0]?.layers ?? [];
     const command = `${ownCommand()} course ${shellWord(path)} --update --reference ${id}`;
     const assigned = layered[0]?.standIns?.[id] ?? id;
-    io.out(said(io, `After the deadline for ${assigned}, run "${command}" to add our compiled reference.`));
+    io.out(
+      localize(io, `After the deadline for ${assigned}, run "${command}" to add our compiled reference.`),
+    );
   }
 }

@@ -5,12 +5,17 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { COURSE_STARTER, editedStarter, FIRST_STARTER } from '../../labs/starter.ts';
 import { readFiles } from '../../system/read-files.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import type { Texts } from './merge.ts';
-import type { Previous } from './previous.ts';
+import type { PreviousCourse } from './previous.ts';
 
 /** Returns the teacher's starters for the edition, by path. In a student's copy, `work` holds their solutions. */
-export function startersOf(io: Io, target: string, labs: readonly LabInfo[], previous: Previous): Texts {
+export function startersOf(
+  io: Io,
+  target: string,
+  labs: readonly LabInfo[],
+  previous: PreviousCourse,
+): Texts {
   const texts = new Map<string, string>();
   for (const lab of labs) {
     const [path, work] = [`labs/${lab.id}/${COURSE_STARTER}`, join(target, 'work', lab.id)];
@@ -21,7 +26,7 @@ export function startersOf(io: Io, target: string, labs: readonly LabInfo[], pre
     if (text !== undefined) texts.set(path, text);
     if (text !== undefined && text !== before)
       io.out(
-        said(
+        localize(
           io,
           `The site and "lockstep new" now give students the code in work/${lab.id} as their starter.`,
         ),
@@ -29,7 +34,7 @@ export function startersOf(io: Io, target: string, labs: readonly LabInfo[], pre
     const added = Object.keys(ours).filter((name) => !(name in first) && !existsSync(join(work, name)));
     if (added.length > 0)
       io.out(
-        said(
+        localize(
           io,
           `Students add the starter's newer files with "npx lockstep new ${lab.id}": ${added.join(', ')}.`,
         ),
@@ -38,7 +43,7 @@ export function startersOf(io: Io, target: string, labs: readonly LabInfo[], pre
   return texts;
 }
 
-function firstStarter(lab: LabInfo, { labs, files }: Previous): Files {
+function firstStarter(lab: LabInfo, { labs, files }: PreviousCourse): Files {
   const stored = labs.includes(lab) ? files.get(`labs/${lab.id}/${FIRST_STARTER}`) : undefined;
   return stored === undefined ? readFiles(join(lab.folder, 'starter')) : (JSON.parse(stored) as Files);
 }

@@ -1,6 +1,6 @@
 /* Only this file copies from `grading.yaml` into a course, so it decides what students can learn from that file. */
 import {
-  BadGrading,
+  GradingError,
   forAssignment,
   NO_CONFIG,
   noteOnMoved,
@@ -9,7 +9,7 @@ import {
   type ReadConfig,
   type Results,
 } from '@lockstep/grader';
-import { describeAwarded, isAtStake } from '@lockstep/grader/score/remedies';
+import { describeAwarded, affectsScore } from '@lockstep/grader/score/remedies';
 import { ANY_EDITION } from '@lockstep/grader/run/class-edition';
 import { lockstepVersion, type Catalogue, type Choice } from '@lockstep/grader/terms';
 import { otherLanguage, testsOf, toJson } from '@lockstep/runs';
@@ -23,11 +23,11 @@ import { cataloguesIn, chooseCatalogues, gradedResults } from '../../grading/pub
 import { UsageError } from '../../terminal/exit.ts';
 import { isInside, shortPath } from '../../terminal/shell.ts';
 import { count, formatPoints } from '../../terminal/table.ts';
-import { stockCatalogue, type Previous } from './previous.ts';
+import { stockCatalogue, type PreviousCourse } from './previous.ts';
 import { addAssignment, gradedIn } from './whole-lab.ts';
 
 /**
- * Works out the terms of the labs that a configuration covers, as the grader would. Throws `BadGrading`.
+ * Works out the terms of the labs that a configuration covers, as the grader would. Throws `GradingError`.
  *
  * @param published what students have had so far.
  */
@@ -74,7 +74,7 @@ export function isCurrent(catalogue: Catalogue, today: Catalogue | undefined): b
  * settings make the grader do the same.
  */
 export function refuseNewCatalogues(
-  previous: Previous,
+  previous: PreviousCourse,
   terms: ReadonlyMap<string, CourseTerms>,
   today: ReadonlyMap<string, Catalogue>,
 ): void {
@@ -100,7 +100,7 @@ export function refuseMissingTests(terms: CourseTerms, lab: string, today: Catal
     gradedIn(one).filter((id) => !exists(id) && one.scoring.missing?.includes(id) !== true),
   );
   if (missing.length > 0)
-    throw new BadGrading(
+    throw new GradingError(
       `The course grades ${lab} on tests that no longer exist: ${[...new Set(missing)].join(', ')}. ` +
         'List them under "drop" or "award" in the settings, and update the course with --config.',
     );
@@ -117,7 +117,7 @@ function refuseOtherTerm(
   if (assignment === undefined || lab === undefined || choices.get(lab.id)?.reason !== 'graded') return;
   const { due, catalogue } = lab.terms;
   if (catalogue.version === lockstepVersion() || due === undefined || due === terms[lab.id]?.due) return;
-  throw new BadGrading(
+  throw new GradingError(
     `${shortPath(assignment.results)} has results with another due date: ${due}. If they are from an earlier term, ` +
       `copy the settings to a new folder. Otherwise, add "testsFrom: ${catalogue.version}" to ${assignment.name}.`,
   );
@@ -150,7 +150,7 @@ function termsOfLab(
     return hidden.length === 0 ? [] : [[id, hidden.reduce((sum, { points }) => sum + points, 0)] as const];
   });
   const awarded = [...new Set([...tests, ...(plan.otherTests ?? [])].map(({ id }) => id))].filter(
-    (id) => !isPrivate(id) && !isAtStake(plan, id),
+    (id) => !isPrivate(id) && !affectsScore(plan, id),
   );
   const { assignment } = grading;
   const { missing = [] } = plan;

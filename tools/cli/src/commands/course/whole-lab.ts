@@ -2,7 +2,7 @@
 import { partOfTest, testsOf } from '@lockstep/runs';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 import type { RecordedCourseTerms } from '../../grading/course-terms.ts';
-import type { Previous } from './previous.ts';
+import type { PreviousCourse } from './previous.ts';
 
 type Points = CourseTerms['points'];
 
@@ -63,7 +63,7 @@ export function gradedIn({ points, otherSuites }: CourseTerms): string[] {
 export function withUngradedTests(
   terms: RecordedCourseTerms,
   lab: LabInfo,
-  previous: Pick<Previous, 'labs' | 'terms'>,
+  previous: Pick<PreviousCourse, 'labs' | 'terms'>,
 ): RecordedCourseTerms {
   const all = [
     ...testsOf(lab).map(({ id }) => id),

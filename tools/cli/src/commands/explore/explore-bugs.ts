@@ -6,7 +6,7 @@ import { isStated } from '../../failures/kill-rate.ts';
 import { readCatalogue, type CataloguedBug } from '../../labs/catalogue.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { count, renderTable } from '../../terminal/table.ts';
 import { exploreOne, type ExploringOptions } from './explore-scenario.ts';
 
@@ -48,15 +48,15 @@ export async function exploreBugs(
     );
     if (find === 'interrupted') return EXIT.interrupted;
     const outcome = find === undefined ? 'not found' : `found in ${count(find.report.schedules, 'schedule')}`;
-    io.err(`${id}: ${said(io, outcome)}`);
+    io.err(`${id}: ${localize(io, outcome)}`);
     rows.push(rowOf(io, id, find));
     if (find !== undefined) found++;
   }
   const columns = ['bug', 'scenario', 'schedules', 'orders', 'what breaks'].map((title) => ({
-    title: said(io, title),
+    title: localize(io, title),
   }));
   io.out(renderTable(io, columns, rows));
-  io.out(io.colors.bold(said(io, `${found} of ${count(bugs.length, 'bug')} found.`)));
+  io.out(io.colors.bold(localize(io, `${found} of ${count(bugs.length, 'bug')} found.`)));
   return found === bugs.length ? EXIT.ok : EXIT.failed;
 }
 
@@ -82,7 +82,7 @@ async function findBug(
 }
 
 function rowOf(io: Io, id: string, find: Find | undefined): string[] {
-  if (find === undefined) return [id, said(io, 'none'), '', '', said(io, 'not found')];
+  if (find === undefined) return [id, localize(io, 'none'), '', '', localize(io, 'not found')];
   const { scenario, report, message } = find;
   const name = scenario.id.split('/').at(-1) ?? scenario.id;
   return [
@@ -90,6 +90,6 @@ function rowOf(io: Io, id: string, find: Find | undefined): string[] {
     name,
     String(report.schedules),
     String(report.classes),
-    fit(visibleText(said(io, message)), Math.max(30, io.columns - 80)),
+    fit(visibleText(localize(io, message)), Math.max(30, io.columns - 80)),
   ];
 }

@@ -1,13 +1,19 @@
-import { jobBase, type Loaded } from '@lockstep/runs';
+import { jobBase, type LoadedImplementation } from '@lockstep/runs';
 import {
   overridesOf,
   explore as exploreScenario,
   type ExploreReport,
   type Schedule,
 } from '@lockstep/test-harness/explore';
-import { runJob, type AskedRun, type Limits, type Row, type TestInfo } from '@lockstep/test-harness/runner';
+import {
+  runJob,
+  type RequestedRun,
+  type Limits,
+  type Row,
+  type TestInfo,
+} from '@lockstep/test-harness/runner';
 import { asInternalError } from '../../terminal/internal-error.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { count } from '../../terminal/table.ts';
 
@@ -36,7 +42,7 @@ const NO_SKIPPING: Partial<Limits> = {
  */
 export async function exploreOne(
   io: Io,
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   scenario: TestInfo,
   { maxSchedules, seed, jobs = defaultJobs(), all }: ExploringOptions,
   signal: AbortSignal,
@@ -58,7 +64,7 @@ export async function exploreOne(
 }
 
 async function runSchedules(
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   scenario: TestInfo,
   seed: string,
   schedules: readonly Schedule[],
@@ -67,7 +73,7 @@ async function runSchedules(
   signal: AbortSignal,
 ): Promise<(Row | undefined)[]> {
   if (signal.aborted) return [];
-  const runs = schedules.map((schedule): AskedRun => askedRun(scenario, seed, schedule));
+  const runs = schedules.map((schedule): RequestedRun => askedRun(scenario, seed, schedule));
   const share = Math.ceil(runs.length / jobs);
   const shares = Array.from({ length: jobs }, (_, i) => runs.slice(i * share, (i + 1) * share));
   const outcomes = await Promise.all(
@@ -83,7 +89,7 @@ async function runSchedules(
 }
 
 /** Returns the run that follows a schedule. */
-export function askedRun(scenario: TestInfo, seed: string, schedule: Schedule): AskedRun {
+export function askedRun(scenario: TestInfo, seed: string, schedule: Schedule): RequestedRun {
   return { test: scenario.id, seed, plan: schedule.plan, overrides: overridesOf(schedule) };
 }
 
@@ -99,6 +105,6 @@ export function describeReport(
     `up to ${count(deviations, 'deviation')} in one`,
     found.length === 0 ? 'no violation' : count(found.length, 'violation'),
   ];
-  const all = parts.map((part) => said(io, part)).join(said(io, ', '));
-  return isCut ? all + said(io, ' (stopped at the limit)') : all;
+  const all = parts.map((part) => localize(io, part)).join(localize(io, ', '));
+  return isCut ? all + localize(io, ' (stopped at the limit)') : all;
 }

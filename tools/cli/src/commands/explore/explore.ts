@@ -1,14 +1,14 @@
-import { describeSkipped, type Loaded } from '@lockstep/runs';
+import { describeSkipped, type LoadedImplementation } from '@lockstep/runs';
 import { describeSchedule, type ExploreReport } from '@lockstep/test-harness/explore';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { chooseCode } from '../../code/choose-code.ts';
 import { loadImplementation, type ImplementationOptions } from '../../code/load.ts';
-import { showIfOurs } from '../../code/whose.ts';
+import { noteIfReference } from '../../code/reference-notice.ts';
 import { commandName } from '../../labs/assignments.ts';
 import { usableLabs } from '../../labs/choose.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { suggest } from '../../terminal/nearest.ts';
 import { ownCommand } from '../../terminal/shell.ts';
 import { exploreBugs } from './explore-bugs.ts';
@@ -35,11 +35,11 @@ export async function explore(io: Io, labId: string | undefined, typed: ExploreO
     throw new UsageError(`Exploring needs a later part of this lab. To try new seeds instead: ${instead}`);
   }
   if (minutes !== undefined && typed.scenario !== undefined)
-    io.err(said(io, '--minutes searches random runs, and ignores --scenario.'));
+    io.err(localize(io, '--minutes searches random runs, and ignores --scenario.'));
   const status = await (minutes === undefined
     ? exploreScenarios(io, labs, lab, options)
     : searchFor(io, labs, lab, { ...options, minutes }));
-  if (bug === undefined) showIfOurs(io, [lab], options);
+  if (bug === undefined) noteIfReference(io, [lab], options);
   return status;
 }
 
@@ -55,7 +55,7 @@ async function exploreScenarios(
   const loaded = await loadImplementation(labs, lab, options);
   let status: number = EXIT.ok;
   const skipped = (loaded.lab.skipped ?? []).filter(({ id }) => scenarios.some((one) => one.id === id));
-  for (const sentence of describeSkipped(skipped)) io.out(said(io, sentence));
+  for (const sentence of describeSkipped(skipped)) io.out(localize(io, sentence));
   if (skipped.length === scenarios.length) throw new UsageError('No chosen scenario applies to this code.');
   for (const scenario of scenarios.filter((one) => !skipped.some(({ id }) => id === one.id))) {
     const report = await interruptible((signal) => exploreOne(io, loaded, scenario, options, signal));
@@ -88,14 +88,14 @@ function chooseScenarios(lab: LabInfo, names: readonly string[] | undefined): re
 
 async function showFirst(
   io: Io,
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   scenario: TestInfo,
   { found }: ExploreReport,
   seed: string,
 ): Promise<void> {
   const [first] = found;
   if (first === undefined) return;
-  io.out(`  ${said(io, `First violation: ${describeSchedule(first.schedule)}`)}`);
+  io.out(`  ${localize(io, `First violation: ${describeSchedule(first.schedule)}`)}`);
   io.out('');
   await showFound(io, loaded, scenario, askedRun(scenario, seed, first.schedule), first.result);
 }

@@ -1,4 +1,4 @@
-import { engine, jobBase, nodeMajor, type Loaded } from '@lockstep/runs';
+import { engine, jobBase, nodeMajor, type LoadedImplementation } from '@lockstep/runs';
 import type { SearchReport, SearchState } from '@lockstep/test-harness/explore';
 import { runJob, searchCode, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
@@ -10,7 +10,7 @@ import { readCatalogue } from '../../labs/catalogue.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { asInternalError } from '../../terminal/internal-error.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { count } from '../../terminal/table.ts';
 import { readSearchState, writeSearchState } from './search-state.ts';
@@ -45,12 +45,12 @@ export async function searchFor(
   const code = await codeOf(loaded, options.seed);
   const from = readSearchState(path, code);
   if (from !== undefined)
-    io.err(`${lab.id}: ${said(io, `resuming after ${count(from.runs, 'run')} of an earlier search`)}`);
+    io.err(`${lab.id}: ${localize(io, `resuming after ${count(from.runs, 'run')} of an earlier search`)}`);
   const { isInterrupted, report } = await searchOnce(io, loaded, options, from);
   writeSearchState(path, code, report.state);
   const { found, state } = report;
-  const end = said(io, found === undefined ? 'no violation' : 'a violation');
-  io.out(`${io.colors.bold(lab.id)}: ${said(io, describeState(state))}, ${end}`);
+  const end = localize(io, found === undefined ? 'no violation' : 'a violation');
+  io.out(`${io.colors.bold(lab.id)}: ${localize(io, describeState(state))}, ${end}`);
   if (found === undefined) return isInterrupted ? EXIT.interrupted : EXIT.ok;
   const test = lab.searched.find(({ id }) => id === found.run.test);
   io.out('');
@@ -60,7 +60,7 @@ export async function searchFor(
 
 async function searchOnce(
   io: Io,
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   { minutes, seed, jobs = defaultJobs() }: SearchForOptions,
   from?: SearchState,
   isWanted?: (result: Pick<Row, 'verdict'>) => boolean,
@@ -71,8 +71,8 @@ async function searchOnce(
   const isOver = (state: SearchState): boolean => {
     const now = performance.now();
     if (now - saidAt >= LINE_EVERY_MS) {
-      const since = said(io, `${state.news - keptThen} of them since the last line`);
-      io.err(`${loaded.lab.id}: ${said(io, describeState(state))}, ${since}`);
+      const since = localize(io, `${state.news - keptThen} of them since the last line`);
+      io.err(`${loaded.lab.id}: ${localize(io, describeState(state))}, ${since}`);
       saidAt = now;
       keptThen = state.news;
     }
@@ -111,9 +111,9 @@ async function searchForBugs(
     if (isInterrupted) return EXIT.interrupted;
     if (report.found !== undefined) found++;
     const outcome = report.found === undefined ? 'not found' : 'found';
-    io.out(`${bug.id}: ${said(io, `${outcome} in ${count(report.state.runs, 'run')}`)}`);
+    io.out(`${bug.id}: ${localize(io, `${outcome} in ${count(report.state.runs, 'run')}`)}`);
   }
-  io.out(io.colors.bold(said(io, `${found} of ${count(catalogue.length, 'bug')} found.`)));
+  io.out(io.colors.bold(localize(io, `${found} of ${count(catalogue.length, 'bug')} found.`)));
   return found === catalogue.length ? EXIT.ok : EXIT.failed;
 }
 
@@ -122,7 +122,7 @@ function describeState({ runs, news }: SearchState): string {
 }
 
 /** Hashes everything that a run depends on, apart from its plan. */
-async function codeOf({ lab, bundle, layers, suites }: Loaded, seed: string): Promise<string> {
+async function codeOf({ lab, bundle, layers, suites }: LoadedImplementation, seed: string): Promise<string> {
   const below = Object.values(layers).map((layer) => layer.bundle.hash);
   const parts = [await engine.runIdentity(lab, suites), nodeMajor(), bundle.hash, ...below, seed];
   // Another assignment's search has kept runs of other tests.

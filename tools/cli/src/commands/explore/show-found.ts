@@ -1,5 +1,5 @@
-import { engine, failureContext, jobBase, type Loaded } from '@lockstep/runs';
-import { runJob, type AskedRun, type Row, type TestInfo } from '@lockstep/test-harness/runner';
+import { engine, failureContext, jobBase, type LoadedImplementation } from '@lockstep/runs';
+import { runJob, type RequestedRun, type Row, type TestInfo } from '@lockstep/test-harness/runner';
 import { makeFailure } from '@lockstep/test-harness/trace';
 import { showFailure } from '../../failures/failure-view.ts';
 import { writeFailures } from '../../failures/write-failures.ts';
@@ -8,9 +8,9 @@ import type { Io } from '../../terminal/io.ts';
 /** Repeats a failing run with recording, writes its failure file, and prints it. */
 export async function showFound(
   io: Io,
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   { id, title, about }: TestInfo,
-  asked: AskedRun,
+  asked: RequestedRun,
   result: Pick<Row, 'trace'> & Parameters<typeof makeFailure>[0],
 ): Promise<void> {
   const record = async (recordLines: boolean): Promise<readonly Row[]> =>

@@ -7,7 +7,7 @@ import {
   type Results,
 } from '@lockstep/grader';
 import { visibleText } from '@lockstep/test-harness/text';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { count, formatPoints, renderTable } from '../../terminal/table.ts';
 
 /** If many students' points changed for the same reason, print only this many names. */
@@ -28,25 +28,26 @@ export function showChanges(io: Io, before: Results, after: Results): void {
   );
   const ungraded = after.submissions.filter(({ status }) => status !== 'graded').map(fullName);
   io.out('');
-  if (old !== own) io.out(said(io, `The earlier results are for ${old}, but these are for ${own}.`));
+  if (old !== own) io.out(localize(io, `The earlier results are for ${old}, but these are for ${own}.`));
   if (before.lockstepVersion !== after.lockstepVersion)
-    io.out(visibleText(said(io, `The earlier results are from Lockstep ${before.lockstepVersion}.`)));
+    io.out(visibleText(localize(io, `The earlier results are from Lockstep ${before.lockstepVersion}.`)));
   if (ungraded.length > 0)
-    io.out(said(io, `Held grades, which have no points to compare: ${ungraded.length}.`));
+    io.out(localize(io, `Held grades, which have no points to compare: ${ungraded.length}.`));
   if (changes.length === 0) {
-    if (old === own && ungraded.length < after.submissions.length) io.out(said(io, 'No points changed.'));
+    if (old === own && ungraded.length < after.submissions.length) io.out(localize(io, 'No points changed.'));
     return;
   }
   const { common, single } = groupChanges(changes);
   const shared = common.map(({ cause, names, difference = 0 }) => [
-    `${visibleText(names.slice(0, SHOWN).join(', '))}${said(io, ` and ${names.length - SHOWN} more`)}`,
+    `${visibleText(names.slice(0, SHOWN).join(', '))}${localize(io, ` and ${names.length - SHOWN} more`)}`,
     difference === 0 ? '' : `${difference > 0 ? '+' : ''}${formatPoints(difference)}`,
-    visibleText(said(io, cause)),
+    visibleText(localize(io, cause)),
   ]);
   const describe = ({ before: then, after: now, wasHeld, isHeld }: PointsChange): string =>
-    [wasHeld ? said(io, 'held') : pointsOrDash(then), isHeld ? said(io, 'held') : pointsOrDash(now)].join(
-      ' → ',
-    );
+    [
+      wasHeld ? localize(io, 'held') : pointsOrDash(then),
+      isHeld ? localize(io, 'held') : pointsOrDash(now),
+    ].join(' → ');
   // The lists of gains and losses leave these students out, so each needs a row.
   const unlisted = changes.filter(
     ({ name, before: then, after: now, wasHeld, isHeld }) =>
@@ -57,16 +58,16 @@ export function showChanges(io: Io, before: Results, after: Results): void {
     (change.causes.length === 0 ? [''] : change.causes).map((cause, i) => [
       i === 0 ? visibleText(change.name) : '',
       i === 0 ? describe(change) : '',
-      visibleText(said(io, cause)),
+      visibleText(localize(io, cause)),
     ]),
   );
   io.out(
     renderTable(
       io,
       [
-        { title: said(io, 'changed') },
-        { title: said(io, 'points'), align: 'right' },
-        { title: said(io, 'why') },
+        { title: localize(io, 'changed') },
+        { title: localize(io, 'points'), align: 'right' },
+        { title: localize(io, 'why') },
       ],
       [...shared, ...rows],
     ),
@@ -78,7 +79,10 @@ export function showChanges(io: Io, before: Results, after: Results): void {
   // Results that are gone, and the members of a group, each have a line but no row.
   const rowless = changes.filter(({ name }) => !after.submissions.some((row) => fullName(row) === name));
   io.out(
-    said(io, `${count(changes.length, 'result')} of ${after.submissions.length + rowless.length} changed`),
+    localize(
+      io,
+      `${count(changes.length, 'result')} of ${after.submissions.length + rowless.length} changed`,
+    ),
   );
 }
 
@@ -102,6 +106,6 @@ function showDifferences(io: Io, changes: readonly PointsChange[]): void {
       )
       .join('; ');
   const [gained, lost] = [listOf(1), listOf(-1)];
-  if (gained !== '') io.out(said(io, `Gained points: ${gained}`));
-  if (lost !== '') io.out(said(io, `Lost points: ${lost}`));
+  if (gained !== '') io.out(localize(io, `Gained points: ${gained}`));
+  if (lost !== '') io.out(localize(io, `Lost points: ${lost}`));
 }

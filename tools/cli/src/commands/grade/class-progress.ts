@@ -1,7 +1,7 @@
 import { fullName, type Activity, type GradeProgress, type SubmissionResult } from '@lockstep/grader';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { Presets, SingleBar } from 'cli-progress';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { count } from '../../terminal/table.ts';
 import { scoreLine } from './class-table.ts';
 import { duration } from './duration.ts';
@@ -98,7 +98,7 @@ export class ClassProgress implements GradeProgress {
         ? []
         : [`slowest: ${fit(visibleText(slowest.name), 24)} (${duration(slowest.ms)})`]),
     ];
-    return parts.map((part) => said(this.#io, part)).join(said(this.#io, ', '));
+    return parts.map((part) => localize(this.#io, part)).join(localize(this.#io, ', '));
   }
 
   end(): void {
@@ -113,7 +113,7 @@ export class ClassProgress implements GradeProgress {
     const pause = Math.min(most, Math.max(least, (now - this.#startedAt) / 10));
     if (now - this.#saidAt < pause) return;
     this.#saidAt = now;
-    this.#io.err(said(this.#io, 'grading: ') + this.sentence());
+    this.#io.err(localize(this.#io, 'grading: ') + this.sentence());
   }
 }
 

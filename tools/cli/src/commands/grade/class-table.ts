@@ -21,10 +21,10 @@ import { describeCoverage, describeGroup } from '@lockstep/grader/similarity/des
 import { groupsOf } from '@lockstep/grader/similarity/rings';
 import { fit, visibleText } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { count, formatPoints, outOf, renderTable } from '../../terminal/table.ts';
 import { showHeld } from './held-list.ts';
-import { whose } from './preview-table.ts';
+import { studentNamesOf } from './preview-table.ts';
 
 /** With more lines than this, the table pushes the earlier output off the screen. */
 const SCREEN_LINES = 12;
@@ -46,7 +46,9 @@ export function showClass(
   const nameColumns = Math.min(32, Math.max(10, ...results.submissions.map(({ name }) => name.length)));
   // Show names too, because nobody recognizes a student by a platform id.
   const students = results.submissions.map((row) =>
-    row.students?.some(({ name }) => name !== undefined) === true ? fit(visibleText(whose(row)), 24) : '',
+    row.students?.some(({ name }) => name !== undefined) === true
+      ? fit(visibleText(studentNamesOf(row)), 24)
+      : '',
   );
   const studentColumns = Math.max(0, ...students.map((text) => (text === '' ? 0 : text.length + 2)));
   const room = Math.max(24, io.columns - nameColumns - studentColumns - (hasLabs ? 44 : 34));
@@ -59,30 +61,32 @@ export function showClass(
     ]),
   );
   const columns = [
-    { title: said(io, 'submission') },
-    ...(studentColumns > 0 ? [{ title: said(io, 'student') }] : []),
-    ...(hasLabs ? [{ title: said(io, 'lab') }] : []),
-    { title: said(io, 'points'), align: 'right' as const },
-    { title: said(io, 'tests'), align: 'right' as const },
-    { title: said(io, 'why') },
+    { title: localize(io, 'submission') },
+    ...(studentColumns > 0 ? [{ title: localize(io, 'student') }] : []),
+    ...(hasLabs ? [{ title: localize(io, 'lab') }] : []),
+    { title: localize(io, 'points'), align: 'right' as const },
+    { title: localize(io, 'tests'), align: 'right' as const },
+    { title: localize(io, 'why') },
   ];
   showHeld(io, all);
   io.out(renderTable(io, columns, rows));
   const others = all.submissions.length - results.submissions.length;
-  if (others > 0) io.out(said(io, `${count(others, 'other result')} unchanged`));
-  for (const line of describeRemedies(all)) io.out(visibleText(said(io, line)));
+  if (others > 0) io.out(localize(io, `${count(others, 'other result')} unchanged`));
+  for (const line of describeRemedies(all)) io.out(visibleText(localize(io, line)));
   showNotes(io, results.submissions);
   if (similarity !== undefined) showSimilarity(io, similarity, all);
   if (rows.length > SCREEN_LINES && warnings.length > 0)
-    io.err(['', ...warnings.map((note) => visibleText(said(io, note)))].join('\n'));
+    io.err(['', ...warnings.map((note) => visibleText(localize(io, note)))].join('\n'));
   io.out('');
   const held = heldRows(all.submissions);
   if (rows.length > SCREEN_LINES && held.length > 0)
     io.out(
-      io.colors.yellow(said(io, `${describeHeld(held)}. The list is above the table, and in the report.`)),
+      io.colors.yellow(
+        localize(io, `${describeHeld(held)}. The list is above the table, and in the report.`),
+      ),
     );
-  io.out(said(io, `Report:  ${join(out, 'report.html')}`));
-  io.out(said(io, `Results: ${join(out, 'results.json')}`));
+  io.out(localize(io, `Report:  ${join(out, 'report.html')}`));
+  io.out(localize(io, `Results: ${join(out, 'results.json')}`));
 }
 
 interface Line {
@@ -99,7 +103,7 @@ interface Line {
 function linesOf(io: Io, submission: SubmissionResult, room: number): Line[] {
   const { labs, status, holds = [] } = submission;
   const why = (points: number, adjustments: readonly Adjustment[], rest = ''): string => {
-    const arithmetic = formatArithmetic(points, adjustments, (cause) => said(io, cause));
+    const arithmetic = formatArithmetic(points, adjustments, (cause) => localize(io, cause));
     const left = arithmetic === '' ? room : Math.max(12, room - arithmetic.length - 2);
     return [arithmetic, fit(visibleText(rest), left)].filter((text) => text !== '').join('; ');
   };
@@ -113,13 +117,13 @@ function linesOf(io: Io, submission: SubmissionResult, room: number): Line[] {
     // A whole class may be waiting for a person's points, and the list of held grades has said so.
     const doubt = own.find(({ reason }) => reason !== 'manual-points');
     const what =
-      lab.reason === undefined && doubt !== undefined ? said(io, doubt.text) : whatHappened(io, lab);
+      lab.reason === undefined && doubt !== undefined ? localize(io, doubt.text) : whatHappened(io, lab);
     const reasons = why(score.points, hasPoints ? adjustments : [], what);
     return { lab: lab.lab, cells: [pointsOf(io, hasPoints, score), testsOf(io, lab), reasons] };
   });
   const adjustments = labs.length === 1 || status !== 'graded' ? [] : adjustmentsOfTotal(submission);
   if (adjustments.length === 0) return lines;
-  return [...lines, { lab: said(io, 'total'), cells: [total, '', why(submission.points, adjustments)] }];
+  return [...lines, { lab: localize(io, 'total'), cells: [total, '', why(submission.points, adjustments)] }];
 }
 
 /** How many routine notes to print, and how many names per note. The report has the rest. */
@@ -132,12 +136,12 @@ function showNotes(io: Io, submissions: readonly SubmissionResult[]): void {
     for (const note of row.notes ?? []) names.getOrInsert(note, []).push(fullName(row));
   if (names.size > 0) io.out('');
   const show = (note: string): void =>
-    io.out(visibleText(`${shortList(io, names.get(note) ?? [], SHOWN.names)}: ${said(io, note)}`));
+    io.out(visibleText(`${shortList(io, names.get(note) ?? [], SHOWN.names)}: ${localize(io, note)}`));
   const others = new Set(submissions.flatMap(otherNotes));
   const routine = [...names.keys()].filter((note) => !others.has(note));
   routine.slice(0, SHOWN.notes).forEach(show);
   if (routine.length > SHOWN.notes)
-    io.out(said(io, `${count(routine.length - SHOWN.notes, 'further note')} in the report`));
+    io.out(localize(io, `${count(routine.length - SHOWN.notes, 'further note')} in the report`));
   for (const note of others) show(note);
 }
 
@@ -150,7 +154,7 @@ function showSimilarity(
   { submissions, similarity: coverage = [] }: Results,
 ): void {
   const nameOf = (name: string): string => fullNameIn(submissions, name);
-  const say = (text: string): string => said(io, text);
+  const say = (text: string): string => localize(io, text);
   const list = (names: readonly string[]): string => shortList(io, names.map(nameOf), SIMILAR.names);
   const groups = groupsOf(pairs);
   io.out('');
@@ -172,7 +176,7 @@ function showSimilarity(
 
 function shortList(io: Io, names: readonly string[], most: number): string {
   const more = names.length - most;
-  return `${names.slice(0, most).join(', ')}${more > 0 ? said(io, ` and ${more} more`) : ''}`;
+  return `${names.slice(0, most).join(', ')}${more > 0 ? localize(io, ` and ${more} more`) : ''}`;
 }
 
 /** Summarizes a submission in one line of the progress log. */
@@ -180,7 +184,7 @@ export function scoreLine(io: Io, { status, points, possible, labs, holds }: Sub
   const reason = (holds?.[0]?.text ?? labs.find((lab) => lab.reason !== undefined)?.reason)?.split('\n')[0];
   const score =
     status === 'not-graded' ? 'held' : `${formatPoints(points)} of ${formatPoints(possible)} points`;
-  return said(io, score) + (reason === undefined ? '' : ` (${visibleText(said(io, reason))})`);
+  return localize(io, score) + (reason === undefined ? '' : ` (${visibleText(localize(io, reason))})`);
 }
 
 function pointsOf(
@@ -189,7 +193,7 @@ function pointsOf(
   { points, possible }: Pick<LabResult, 'points' | 'possible'>,
 ): string {
   const { colors } = io;
-  if (!hasPoints) return colors.yellow(said(io, 'held'));
+  if (!hasPoints) return colors.yellow(localize(io, 'held'));
   const text = outOf(io, formatPoints(points), formatPoints(possible));
   if (points === possible) return colors.green(text);
   return points === 0 ? colors.red(text) : colors.yellow(text);
@@ -202,7 +206,7 @@ function testsOf(io: Io, { status, tests }: LabResult): string {
 
 /** Explains lost points: why the lab didn't run, or which properties failed most often. */
 function whatHappened(io: Io, { reason, tests, raceCheck }: LabResult): string {
-  if (reason !== undefined) return said(io, reason);
+  if (reason !== undefined) return localize(io, reason);
   const faults = tests.filter((test) => test.status === 'suite-fault').length;
   const counts = new Map<string, number>();
   for (const { failure } of tests) {
@@ -212,11 +216,11 @@ function whatHappened(io: Io, { reason, tests, raceCheck }: LabResult): string {
   }
   const reasons = [...counts]
     .sort(([, a], [, b]) => b - a)
-    .map(([what, n]) => (n === 1 ? said(io, what) : `${said(io, what)} (${n})`));
+    .map(([what, n]) => (n === 1 ? localize(io, what) : `${localize(io, what)} (${n})`));
   const races = raceCheck?.races.length ?? 0;
   // The table cuts off the end of the list.
-  if (races > 0) reasons.unshift(said(io, count(races, 'data race')));
+  if (races > 0) reasons.unshift(localize(io, count(races, 'data race')));
   if (faults > 0)
-    reasons.push(said(io, `${count(faults, 'test')} not counted because of a problem in the suite`));
+    reasons.push(localize(io, `${count(faults, 'test')} not counted because of a problem in the suite`));
   return reasons.join(', ');
 }

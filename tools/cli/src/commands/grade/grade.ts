@@ -29,11 +29,11 @@ import {
   prepareGrading,
   withOwnFolder,
   type GradeOptions,
-  type Prepared,
+  type PreparedClass,
 } from '../../grading/prepare.ts';
-import { speechOf } from '../../grading/speech.ts';
+import { pageLanguageOptions } from '../../grading/page-language-options.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
-import { describeSandbox, withRunsWhere } from '../../grading/with-queue.ts';
+import { describeSandbox, withGradingBackend } from '../../grading/with-queue.ts';
 import { buildWorked } from '../../grading/worked-code.ts';
 import { usableLabs } from '../../labs/choose.ts';
 import { FULL_DISK, isFullDisk } from '../../system/full-disk.ts';
@@ -41,7 +41,7 @@ import { isStudentEdition } from '../../system/installation.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { writeErrorDetails } from '../../terminal/internal-error.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { shortPath } from '../../terminal/shell.ts';
@@ -70,14 +70,14 @@ export async function grade(
     force: options.force,
   };
   checkResultsFolder(options.out, rules);
-  const folder = new ResultsFolder(options.out, speechOf(io).speech);
+  const folder = new ResultsFolder(options.out, pageLanguageOptions(io).speech);
   const prepared = await withUsageErrors(() => prepareGrading(paths, labs, folder, options));
   const { list, grading } = prepared;
   if (options.sources !== undefined) {
     const graded = grading.plans.map(({ lab }) => lab);
     checkSourcesFolder(options.sources, graded, rules);
     const written = await copySources(engine, list.submissions, graded, resolve(options.sources), prepared);
-    io.err(said(io, `The sources of ${count(written, 'submission')} are in ${options.sources}.`));
+    io.err(localize(io, `The sources of ${count(written, 'submission')} are in ${options.sources}.`));
   }
   if (options.dryRun === true) {
     if (options.queue !== undefined) {
@@ -89,7 +89,7 @@ export async function grade(
     const jobs = options.jobs ?? defaultJobs();
     const preview = await withUsageErrors(() => previewOf(io, labs, list, grading, folder, options, jobs));
     showPreview(io, preview, jobs);
-    for (const note of [...grading.notes, ...(preview.notes ?? [])]) io.err(visibleText(said(io, note)));
+    for (const note of [...grading.notes, ...(preview.notes ?? [])]) io.err(visibleText(localize(io, note)));
     return EXIT.ok;
   }
   const [graded, isInterrupted] = await interruptible(async (signal) => {
@@ -105,9 +105,9 @@ export async function grade(
   const kept = graded.results.submissions.length - graded.updated.size;
   showComparisons(isForPrograms ? toErrors(io) : io, graded, isInterrupted ? undefined : compared);
   if ((compared ?? expected) !== undefined && kept > 0 && !isInterrupted)
-    io.err(said(io, `Results that were compared without being graded again: ${kept}.`));
+    io.err(localize(io, `Results that were compared without being graded again: ${kept}.`));
   const warnings = grading.termDays ? notesOnOutdatedTerm(prepared.read, grading.termDays) : [];
-  for (const note of warnings) io.err(io.errColors.yellow(visibleText(said(io, note))));
+  for (const note of warnings) io.err(io.errColors.yellow(visibleText(localize(io, note))));
   return settle(io, graded, expected, isInterrupted);
 }
 
@@ -115,10 +115,10 @@ export async function grade(
 function showComparisons(io: Io, { results, former }: FolderGrade, compared: Results | undefined): void {
   if (former !== undefined) {
     showChanges(io, former.results, results);
-    io.out(visibleText(said(io, `The former results are in ${shortPath(former.path)}.`)));
+    io.out(visibleText(localize(io, `The former results are in ${shortPath(former.path)}.`)));
   }
   if (compared === undefined || isDeepStrictEqual(compared, former?.results)) return;
-  if (former !== undefined) io.out(`\n${said(io, 'Compared with the results of --compare:')}`);
+  if (former !== undefined) io.out(`\n${localize(io, 'Compared with the results of --compare:')}`);
   showChanges(io, compared, results);
 }
 
@@ -132,7 +132,7 @@ function previewOf(
   jobs: number,
 ): Promise<Preview> {
   const students = student === undefined ? {} : { students: student };
-  const progress = new Progress(io, said(io, 'checking'), 'submissions');
+  const progress = new Progress(io, localize(io, 'checking'), 'submissions');
   return previewClass(withOwnLayers(engine, grading), labs, submissions, grading, folder, {
     jobs,
     ...students,
@@ -148,7 +148,7 @@ function previewOf(
 async function run(
   io: Io,
   labs: readonly LabInfo[],
-  { list: { submissions }, grading, baselines, paths }: Prepared & { readonly paths: readonly string[] },
+  { list: { submissions }, grading, baselines, paths }: PreparedClass & { readonly paths: readonly string[] },
   folder: ResultsFolder,
   options: GradeOptions,
   signal: AbortSignal,
@@ -156,20 +156,20 @@ async function run(
   // Node lets the heap grow to several times the live data. The child processes need that memory.
   setFlagsFromString('--heap-growing-percent=30');
   const progress = new ClassProgress(io);
-  const say = (sentence: string): void => io.err(`lockstep: ${visibleText(said(io, sentence))}`);
+  const say = (sentence: string): void => io.err(`lockstep: ${visibleText(localize(io, sentence))}`);
   progress.line(
-    said(
+    localize(
       io,
       `grading ${count(submissions.length, 'submission')} with ${count(grading.seeds, 'seed')} per test`,
     ),
   );
   // With a queue, each worker prints its own sandbox.
-  if (options.queue === undefined) for (const line of describeSandbox()) progress.line(said(io, line));
-  for (const note of grading.notes) io.err(visibleText(said(io, note)));
+  if (options.queue === undefined) for (const line of describeSandbox()) progress.line(localize(io, line));
+  for (const note of grading.notes) io.err(visibleText(localize(io, note)));
   if (submissions.length > 1)
-    io.err(said(io, `results so far: ${join(options.out, 'unfinished/report.html')}`));
+    io.err(localize(io, `results so far: ${join(options.out, 'unfinished/report.html')}`));
   try {
-    return await withRunsWhere(options, labs, say, (engine, pace) =>
+    return await withGradingBackend(options, labs, say, (engine, pace) =>
       gradeIntoFolder(withOwnLayers(withControlRuns(engine), grading), labs, submissions, grading, folder, {
         ...pace,
         signal: pace.signal === undefined ? signal : AbortSignal.any([signal, pace.signal]),
@@ -225,7 +225,7 @@ function settle(
       hasKeptEarlier === true
         ? 'interrupted; the earlier results are unchanged. Run the same command to continue.'
         : 'interrupted; the results so far have been saved.';
-    io.err(`lockstep: ${said(io, what)}`);
+    io.err(`lockstep: ${localize(io, what)}`);
     return EXIT.interrupted;
   }
   const differences = expected === undefined ? [] : compareWithExpected(results, expected);
@@ -239,9 +239,9 @@ function settle(
   );
   if (ungraded.length > 0) {
     const what = "some students weren't graded, through no fault of their own; see the held grades.";
-    io.err(`lockstep: ${said(io, what)}`);
+    io.err(`lockstep: ${localize(io, what)}`);
     if (!ungraded.some(({ labs }) => labs.some(({ reason }) => isFullDisk(reason)))) return EXIT.fault;
-    io.err(said(io, FULL_DISK));
+    io.err(localize(io, FULL_DISK));
     return EXIT.usage;
   }
   return differences.length > 0 ? EXIT.failed : EXIT.ok;
@@ -249,12 +249,12 @@ function settle(
 
 function showDifferences(io: Io, differences: readonly Difference[]): void {
   if (differences.length === 0) {
-    io.err(said(io, 'All scores match the expected ones.'));
+    io.err(localize(io, 'All scores match the expected ones.'));
     return;
   }
-  io.err(said(io, 'These scores differ from the expected ones:'));
+  io.err(localize(io, 'These scores differ from the expected ones:'));
   const columns = ['submission', 'lab', 'expected', 'actual'].map((title) => ({
-    title: said(io, title),
+    title: localize(io, title),
   }));
   const rows = differences.map(({ submission, lab, expected, actual }) =>
     [submission, lab, expected, actual].map(visibleText),

@@ -8,7 +8,7 @@ import {
   type HeldGroup,
 } from '@lockstep/grader/settle/held';
 import { visibleText } from '@lockstep/test-harness/text';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 
 /** How many students to print for a reason that they all share. The report has the rest. */
 const SHOWN = 8;
@@ -23,10 +23,10 @@ export function showHeld(
 ): void {
   const groups = groupHeld(submissions);
   if (groups.length === 0) return;
-  io.out(io.colors.bold(io.colors.yellow(said(io, describeHeld(heldRows(submissions))))));
-  for (const line of howToSettle(groups, assignment)) io.out(said(io, line));
+  io.out(io.colors.bold(io.colors.yellow(localize(io, describeHeld(heldRows(submissions))))));
+  for (const line of howToSettle(groups, assignment)) io.out(localize(io, line));
   for (const [i, group] of groups.entries()) {
-    io.out(`\n${io.colors.bold(`${i + 1}. ${said(io, group.title)}`)}`);
+    io.out(`\n${io.colors.bold(`${i + 1}. ${localize(io, group.title)}`)}`);
     for (const line of linesOf(io, group)) io.out(`   ${visibleText(line)}`);
   }
   io.out('');
@@ -35,15 +35,15 @@ export function showHeld(
 function linesOf(io: Io, { reason, text, grades, advice, accept }: HeldGroup): string[] {
   const shown = text === undefined || ONE_BY_ONE.includes(reason) ? grades : grades.slice(0, SHOWN);
   const more = grades.length - shown.length;
-  const linesIn = (one: string): string[] => said(io, one).split('\n');
+  const linesIn = (one: string): string[] => localize(io, one).split('\n');
   return [
     ...(text === undefined ? [] : linesIn(text)),
     ...shown.flatMap(({ row, texts }) => [
-      `- ${fullName(row)} ${said(io, describeWouldGet(row))}`,
+      `- ${fullName(row)} ${localize(io, describeWouldGet(row))}`,
       ...texts.flatMap(linesIn).map((line) => `  ${line}`),
     ]),
-    ...(more > 0 ? [`- ${said(io, `${more} more in the report`)}`] : []),
-    `${said(io, 'To settle:')} ${said(io, advice)}`,
-    ...(accept === undefined ? [] : [`${said(io, 'Or accept these points:')} ${accept}`]),
+    ...(more > 0 ? [`- ${localize(io, `${more} more in the report`)}`] : []),
+    `${localize(io, 'To settle:')} ${localize(io, advice)}`,
+    ...(accept === undefined ? [] : [`${localize(io, 'Or accept these points:')} ${accept}`]),
   ];
 }

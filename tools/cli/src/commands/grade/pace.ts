@@ -1,7 +1,7 @@
 import type { GradeProgress } from '@lockstep/grader';
 
 /** Don't estimate the remaining time until grading has run for this long. */
-const LEAST_MS = 3000;
+const MIN_MS = 3000;
 
 interface UnderWay {
   planned: number;
@@ -63,7 +63,7 @@ export class Pace implements GradeProgress {
    */
   leftMs(): number | undefined {
     const passedMs = this.#clock() - (this.#firstMadeAt ?? Infinity);
-    if (passedMs < LEAST_MS || this.runsMade === 0) return undefined;
+    if (passedMs < MIN_MS || this.runsMade === 0) return undefined;
     const leftMs = (this.#leftRuns() * passedMs) / this.runsMade;
     // The pace says nothing about a wait as long as this, such as for Go's compiler.
     return this.#clock() - this.#lastRanAt > leftMs ? undefined : leftMs;

@@ -2,7 +2,7 @@ import type { Preview, SubmissionResult } from '@lockstep/grader';
 import { heldRows } from '@lockstep/grader/settle/held';
 import { lateLabel } from '@lockstep/grader/time/late';
 import { fit, visibleText } from '@lockstep/test-harness/text';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { count, renderTable } from '../../terminal/table.ts';
 import { duration } from './duration.ts';
 
@@ -14,12 +14,12 @@ export function showPreview(
 ): void {
   const rows = submissions.map((row) => [
     fit(visibleText(row.name), 32),
-    fit(visibleText(whose(row)), 28),
+    fit(visibleText(studentNamesOf(row)), 28),
     stateOf(io, row),
-    visibleText([...reasonsOf(row), ...(row.notes ?? [])].map((text) => said(io, text)).join(' ')),
+    visibleText([...reasonsOf(row), ...(row.notes ?? [])].map((text) => localize(io, text)).join(' ')),
   ]);
   const columns = ['submission', 'student', 'state', 'notes'].map((title) => ({
-    title: said(io, title),
+    title: localize(io, title),
   }));
   io.out(renderTable(io, columns, rows));
   io.out('');
@@ -27,17 +27,24 @@ export function showPreview(
   const late = submissions.filter((row) => row.late !== undefined || isMarkedLate(row)).length;
   const [ready, missing, refused] = ['graded', 'missing', 'refused'].map(of);
   io.out(
-    said(io, `${ready} to grade, ${missing} missing, ${refused} refused, ${late} late; nothing was graded`),
+    localize(
+      io,
+      `${ready} to grade, ${missing} missing, ${refused} refused, ${late} late; nothing was graded`,
+    ),
   );
   const held = heldRows(submissions);
   if (held.length > 0)
-    io.out(said(io, `${held.length} will be held until you settle the doubts in their notes`));
+    io.out(localize(io, `${held.length} will be held until you settle the doubts in their notes`));
   if (untimed > 0) {
-    io.out(said(io, `${count(untimed, 'run')} to do in Go. To estimate their time, grade one submission.`));
+    io.out(
+      localize(io, `${count(untimed, 'run')} to do in Go. To estimate their time, grade one submission.`),
+    );
     if (untimed === runs) return;
   }
   if (isIncomplete === true) {
-    io.out(said(io, `${count(runs - untimed, 'run')} to do. To estimate their time, grade one submission.`));
+    io.out(
+      localize(io, `${count(runs - untimed, 'run')} to do. To estimate their time, grade one submission.`),
+    );
     return;
   }
   const [more, time, beside] = [
@@ -47,13 +54,13 @@ export function showPreview(
   ];
   io.out(
     known === 0
-      ? said(io, `${more} to do: about ${time} with ${beside}`)
-      : said(io, `${more} to do and ${count(known, 'run')} already stored: about ${time} with ${beside}`),
+      ? localize(io, `${more} to do: about ${time} with ${beside}`)
+      : localize(io, `${more} to do and ${count(known, 'run')} already stored: about ${time} with ${beside}`),
   );
 }
 
 /** Lists a submission's students by name, or by id if the name is unknown. */
-export function whose({ students = [] }: SubmissionResult): string {
+export function studentNamesOf({ students = [] }: SubmissionResult): string {
   return students.length === 0 ? '?' : students.map(({ id, name }) => name ?? id).join(', ');
 }
 
@@ -72,12 +79,14 @@ function worst({ labs }: SubmissionResult): string {
 function stateOf(io: Io, row: SubmissionResult): string {
   const { colors } = io;
   const status = worst(row);
-  const mark = isMarkedLate(row) ? `, ${said(io, 'marked late')}` : '';
-  const late = row.late === undefined ? mark : `, ${said(io, lateLabel(row.late))}`;
-  if (row.status === 'not-graded') return colors.yellow(`${said(io, 'held')}${late}`);
+  const mark = isMarkedLate(row) ? `, ${localize(io, 'marked late')}` : '';
+  const late = row.late === undefined ? mark : `, ${localize(io, lateLabel(row.late))}`;
+  if (row.status === 'not-graded') return colors.yellow(`${localize(io, 'held')}${late}`);
   if (status === 'graded')
-    return late === '' ? colors.green(said(io, 'ready')) : colors.yellow(`${said(io, 'ready')}${late}`);
-  return colors.red(`${said(io, status)}${late}`);
+    return late === ''
+      ? colors.green(localize(io, 'ready'))
+      : colors.yellow(`${localize(io, 'ready')}${late}`);
+  return colors.red(`${localize(io, status)}${late}`);
 }
 
 function reasonsOf({ labs, holds = [] }: SubmissionResult): string[] {

@@ -10,7 +10,7 @@ import {
 } from '@lockstep/guest-machine';
 import { randomInt } from 'node:crypto';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 
 const DISK_SECTORS = 128;
 
@@ -67,7 +67,7 @@ async function answer(
       io.out(exit.text);
       return undefined;
     case 'output':
-      io.out(said(io, `packet of ${exit.packet.length} bytes: ${exit.packet.toHex()}`));
+      io.out(localize(io, `packet of ${exit.packet.length} bytes: ${exit.packet.toHex()}`));
       return undefined;
     case 'clock':
       return { kind: 'clock', microseconds: Date.now() * 1000 };
@@ -79,18 +79,18 @@ async function answer(
     case 'wfi':
       return wake(io, machine, disk);
     case 'halt':
-      io.err(said(io, `halted with code ${exit.code} after ${count(machine)}`));
+      io.err(localize(io, `halted with code ${exit.code} after ${count(machine)}`));
       return exit.code === 0 ? EXIT.ok : EXIT.failed;
     case 'fault':
       io.err(
-        said(
+        localize(
           io,
           `unhandled exception ${exit.cause} at ${hex(exit.pc)} (${hex(exit.value)}), after ${count(machine)}`,
         ),
       );
       return EXIT.failed;
     case 'count':
-      io.err(said(io, `still running after ${count(machine)}`));
+      io.err(localize(io, `still running after ${count(machine)}`));
       return EXIT.unknown;
   }
 }
@@ -104,7 +104,7 @@ async function wake(io: Io, machine: Machine, disk: Uint8Array): Promise<Input |
     await new Promise((resolve) => setTimeout(resolve, Math.ceil(timer.delayUs / 1000)));
     return { kind: 'timer' };
   }
-  io.err(said(io, `stuck waiting for a packet after ${count(machine)}; there is no network`));
+  io.err(localize(io, `stuck waiting for a packet after ${count(machine)}; there is no network`));
   return EXIT.unknown;
 }
 

@@ -6,7 +6,7 @@ import { plannedSteps } from '../../code/progress.ts';
 import { findLabOrAssignment, usableLabs } from '../../labs/choose.ts';
 import { isLabInGo } from '../../labs/go-course.ts';
 import { EXIT } from '../../terminal/exit.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { count, formatPoints, renderTable } from '../../terminal/table.ts';
 import { showOverview, showSteps } from './progress.ts';
 
@@ -98,13 +98,13 @@ function showTests(io: Io, lab: LabInfo): void {
   const below = lab.layers.length === 0 ? '' : `, on ${ownLayersOf(lab).join(', ')}`;
   const size = `${count(tests.length, 'test')}, ${formatPoints(points)} points`;
   const head = `${lab.entry} (contract ${lab.contract}${below}), ${size}`;
-  io.out(`${io.colors.bold(lab.id)}  ${said(io, lab.title)}: ${said(io, head)}`);
-  for (const sentence of lab.course?.summary ?? []) io.out(said(io, sentence));
+  io.out(`${io.colors.bold(lab.id)}  ${localize(io, lab.title)}: ${localize(io, head)}`);
+  for (const sentence of lab.course?.summary ?? []) io.out(localize(io, sentence));
   const parts = [...(lab.firstSteps === undefined ? [] : [lab.firstSteps]), ...lab.parts];
   const idWidth = Math.max(...parts.flatMap((part) => part.tests.map(({ id }) => `  ${id}`.length)));
   const room = io.columns - idWidth - '  points  '.length;
   const fitted = (text: string, width: number): string[] =>
-    io.isTerminal === true ? wrap(said(io, text), Math.max(width, NARROWEST)) : [said(io, text)];
+    io.isTerminal === true ? wrap(localize(io, text), Math.max(width, NARROWEST)) : [localize(io, text)];
   const rows = parts.flatMap((part) => [
     ...fitted(`Part ${part.id}: ${part.title}`, idWidth).map((line) => [io.colors.bold(line), '', '']),
     ...part.tests.map(({ id, title, points: worth }) => [
@@ -114,9 +114,9 @@ function showTests(io: Io, lab: LabInfo): void {
     ]),
   ]);
   const columns = [
-    { title: said(io, 'test') },
-    { title: said(io, 'points'), align: 'right' as const },
-    { title: said(io, 'what') },
+    { title: localize(io, 'test') },
+    { title: localize(io, 'points'), align: 'right' as const },
+    { title: localize(io, 'what') },
   ];
   io.out(renderTable(io, columns, rows));
   io.out('');

@@ -10,7 +10,7 @@ import { marksOf, pointsOf, reachedOf, showStepTable, titleOf } from '../../code
 import { commandName } from '../../labs/assignments.ts';
 import { readCommand } from '../../labs/handout-order.ts';
 import { fitted } from '../../terminal/fitted.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 import { formatPoints, renderTable } from '../../terminal/table.ts';
 
@@ -28,7 +28,7 @@ export function showOverview(io: Io, labs: readonly LabInfo[]): void {
   const works = labs.map(workOn);
   const rows = labs.map((lab, i) => {
     const { folder, progress } = works[i] ?? {};
-    const title = titleOf(io, said(io, lab.title), BESIDE_TITLE);
+    const title = titleOf(io, localize(io, lab.title), BESIDE_TITLE);
     const { length } = plannedSteps(lab);
     const steps = reachedOf(io, progress?.done.steps.length, length);
     const next =
@@ -36,17 +36,17 @@ export function showOverview(io: Io, labs: readonly LabInfo[]): void {
     return [io.colors.bold(lab.id), steps, pointsOf(io, progress, maxPointsOf(lab)), next, title];
   });
   const columns = [
-    { title: said(io, 'lab') },
-    { title: said(io, 'steps'), align: 'right' as const },
-    { title: said(io, 'points'), align: 'right' as const },
-    { title: said(io, 'next') },
-    { title: said(io, 'what') },
+    { title: localize(io, 'lab') },
+    { title: localize(io, 'steps'), align: 'right' as const },
+    { title: localize(io, 'points'), align: 'right' as const },
+    { title: localize(io, 'next') },
+    { title: localize(io, 'what') },
   ];
   io.out(`${renderTable(io, columns, rows)}\n`);
   if (works.some((work) => work !== undefined && work.progress === undefined))
-    io.out(fitted(io, said(io, "A ? marks work that hasn't been tested here yet.")));
+    io.out(fitted(io, localize(io, "A ? marks work that hasn't been tested here yet.")));
   const example = labs.find((_, i) => works[i] !== undefined) ?? labs[0];
-  io.out(said(io, `To see a lab's steps: ${nextCommand(io, `labs ${example?.id}`)}`));
+  io.out(localize(io, `To see a lab's steps: ${nextCommand(io, `labs ${example?.id}`)}`));
 }
 
 /** Lists a lab's steps with their ticks and points, and marks the next one. */
@@ -54,28 +54,28 @@ export function showSteps(io: Io, lab: LabInfo): void {
   const work = workOn(lab);
   showStepTable(io, lab, work?.progress);
   showWayOn(io, lab, work);
-  io.out(said(io, `To list the tests: ${nextCommand(io, `labs ${commandName(lab)} --tests`)}`));
+  io.out(localize(io, `To list the tests: ${nextCommand(io, `labs ${commandName(lab)} --tests`)}`));
 }
 
 function showWayOn(io: Io, lab: LabInfo, work: Work | undefined): void {
-  if (work === undefined) return io.out(said(io, `To begin: ${nextCommand(io, `new ${lab.id}`)}`));
+  if (work === undefined) return io.out(localize(io, `To begin: ${nextCommand(io, `new ${lab.id}`)}`));
   const { folder, progress } = work;
   // A path of only dots would read as punctuation.
   const name = /^[./\\]+$/.test(folder) ? basename(resolve(folder)) : folder;
   const test = `test ${commandName(lab)} --impl ${shellWord(folder)}`;
   const resume = nextCommand(io, `${test} --watch --advance`);
   if (progress === undefined) {
-    io.out(fitted(io, said(io, `${name} hasn't been tested here yet. This command finds your step:`)));
+    io.out(fitted(io, localize(io, `${name} hasn't been tested here yet. This command finds your step:`)));
     return io.out(`  ${resume}`);
   }
   const [points, possible] = [formatPoints(progress.points), formatPoints(progress.maxPoints)];
   const [done, all] = [progress.done.steps.length, progress.steps.size];
-  io.out(io.colors.bold(said(io, `${name}: ${done} of ${all} steps, ${points} of ${possible} points`)));
+  io.out(io.colors.bold(localize(io, `${name}: ${done} of ${all} steps, ${points} of ${possible} points`)));
   if (progress.hasOutdatedPoints)
-    io.out(fitted(io, said(io, 'Some of these points are for tests that passed earlier, but fail now.')));
-  if (progress.next === undefined) return io.out(said(io, `Next: ${nextCommand(io, test)}`));
-  io.out(said(io, `To read step ${progress.next}: ${readCommand(io, lab, progress.next)}`));
-  io.out(said(io, `To continue: ${resume}`));
+    io.out(fitted(io, localize(io, 'Some of these points are for tests that passed earlier, but fail now.')));
+  if (progress.next === undefined) return io.out(localize(io, `Next: ${nextCommand(io, test)}`));
+  io.out(localize(io, `To read step ${progress.next}: ${readCommand(io, lab, progress.next)}`));
+  io.out(localize(io, `To continue: ${resume}`));
 }
 
 function workOn(lab: LabInfo): Work | undefined {

@@ -4,7 +4,7 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { onlyLab } from '../../code/choose-code.ts';
-import { workAround } from '../../code/own-work.ts';
+import { enclosingSolution } from '../../code/own-work.ts';
 import { findLabToRead, usableLabs } from '../../labs/choose.ts';
 import { chooseStep, offerMistakes } from '../../labs/choose-step.ts';
 import { currentStep } from '../../code/current-step.ts';
@@ -16,7 +16,7 @@ import { filesToEdit } from '../../labs/step-files.ts';
 import { hintsOf, printHint, printSteps } from '../../labs/step-text.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { fitted } from '../../terminal/fitted.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 
 /** The options of `lockstep labs --step`. */
@@ -34,7 +34,7 @@ export async function readStep(io: Io, labId: string | undefined, options: StepO
     throw new UsageError(`This copy of Lockstep has no handout for ${lab.id}.`);
   const { id, step, pieces, next, continues } = chooseStep(io, lab, options.step ?? currentStep(lab));
   const isInGo = lab.course !== undefined && isLabInGo(lab.id, [lab.course]);
-  if (isInGo) io.err(said(io, "The handout's steps are for TypeScript. In Go, use --part or -run."));
+  if (isInGo) io.err(localize(io, "The handout's steps are for TypeScript. In Go, use --part or -run."));
   if (options.hint !== undefined) return showHint(io, lab, id, pieces, options.hint);
   const stop = options.stop && findStop(io, stopFolder(lab), step.id);
   if (options.stop && stop === undefined)
@@ -43,11 +43,13 @@ export async function readStep(io: Io, labId: string | undefined, options: StepO
   if (!isInGo && pieces.some(({ tests }) => tests.length > 0)) {
     const found = folderOfStep(lab, id, stop !== undefined);
     const folder = shellWord(found);
-    io.out(fitted(io, said(io, `Write your code in ${filesToEdit(io, lab, pieces, found)}.`)));
-    io.out(said(io, `To test the step: ${nextCommand(io, `test ${lab.id} --impl ${folder} --step ${id}`)}`));
+    io.out(fitted(io, localize(io, `Write your code in ${filesToEdit(io, lab, pieces, found)}.`)));
+    io.out(
+      localize(io, `To test the step: ${nextCommand(io, `test ${lab.id} --impl ${folder} --step ${id}`)}`),
+    );
   }
   if (continues && next !== undefined)
-    io.out(said(io, `To read step ${next.id}: ${readCommand(io, lab, next.id)}`));
+    io.out(localize(io, `To read step ${next.id}: ${readCommand(io, lab, next.id)}`));
   return EXIT.ok;
 }
 
@@ -55,7 +57,7 @@ export async function readStep(io: Io, labId: string | undefined, options: StepO
 function folderOfStep(lab: LabInfo, id: string, isStop: boolean): string {
   const usual = workFolder(lab);
   const folders = isStop ? [stopFolder(lab)] : [join(dirname(usual), questionFolder(lab.id, id)), usual];
-  const found = workAround(lab) ?? folders.find((folder) => existsSync(join(folder, lab.entry)));
+  const found = enclosingSolution(lab) ?? folders.find((folder) => existsSync(join(folder, lab.entry)));
   return found === undefined ? 'FOLDER' : shortPath(found) || '.';
 }
 
@@ -63,10 +65,10 @@ function showHint(io: Io, lab: LabInfo, id: string, pieces: readonly Step[], num
   const hints = pieces.flatMap((piece) => hintsOf(io, lab, piece));
   const hint = hints[number - 1];
   if (hint !== undefined) printHint(io, lab, hint, number);
-  else if (hints.length === 0) io.out(said(io, `Step ${id} has no hints.`));
+  else if (hints.length === 0) io.out(localize(io, `Step ${id} has no hints.`));
   else throw new UsageError(`The last hint of step ${id} is number ${hints.length}.`);
   if (number < hints.length)
-    io.out(said(io, `The next hint: ${readCommand(io, lab, id, `--hint ${number + 1}`)}`));
+    io.out(localize(io, `The next hint: ${readCommand(io, lab, id, `--hint ${number + 1}`)}`));
   else offerMistakes(io, lab, id, pieces);
   return EXIT.ok;
 }

@@ -10,7 +10,7 @@ type Settle = (status: number) => void;
 export function addMr(program: Command, io: Io, settle: Settle): void {
   const mr = program.command('mr').description('Run MapReduce jobs as real processes on this machine.');
   mr.hook('preAction', async () => {
-    const { demandJobs } = await import('./demand-jobs.ts');
+    const { requireMapReduce: demandJobs } = await import('./require-mapreduce.ts');
     demandJobs();
   });
   addRun(mr, io, settle);

@@ -1,4 +1,4 @@
-import { generateText, JobRefused } from '@lockstep/mr';
+import { generateText, JobRefusedError } from '@lockstep/mr';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import type { Io } from '../../terminal/io.ts';
 import { shortPath } from '../../terminal/shell.ts';
@@ -18,7 +18,7 @@ export async function mrInput(io: Io, folder: string, options: MrInputOptions): 
   try {
     paths = await generateText({ ...options, folder });
   } catch (error) {
-    if (error instanceof JobRefused) throw new UsageError(error.message);
+    if (error instanceof JobRefusedError) throw new UsageError(error.message);
     if (error instanceof Error && 'code' in error)
       throw new UsageError(`${folder} can't be written: ${error.message}.`);
     throw error;

@@ -1,6 +1,6 @@
 import { Presets, SingleBar } from 'cli-progress';
 import type { JobProgress } from '@lockstep/api';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { formatBytes } from './bytes.ts';
 
 /** The interval between progress lines when there is no terminal. */
@@ -50,7 +50,7 @@ export class MrProgress {
     this.#watchWorkers(progress, now);
     if (this.#bar === undefined && now - this.#saidAt < LINE_EVERY_MS) return;
     const left = timeLeft(share - this.#first, 1 - share, now - this.#beganAt);
-    const what = describeProgress(progress, left, (text) => said(this.#io, text));
+    const what = describeProgress(progress, left, (text) => localize(this.#io, text));
     if (this.#bar === undefined) {
       this.#saidAt = now;
       this.#io.err(`mr: ${what}`);
@@ -64,7 +64,7 @@ export class MrProgress {
     if (this.#hasSaidAlone || this.#aloneSince === undefined || now - this.#aloneSince < ALONE_AFTER_MS)
       return;
     this.#hasSaidAlone = true;
-    this.line(said(this.#io, 'no worker responds: does the application have an infinite loop?'));
+    this.line(localize(this.#io, 'no worker responds: does the application have an infinite loop?'));
   }
 
   /** Prints a line that the bar won't overwrite. */

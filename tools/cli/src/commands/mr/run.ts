@@ -1,12 +1,12 @@
 import { outputPath } from '@lockstep/api';
-import { describeEnding, JobRefused, runJob } from '@lockstep/mr';
+import { describeProcessExit, JobRefusedError, runJob } from '@lockstep/mr';
 import type { JobOutcome } from '@lockstep/mr';
 import { statSync } from 'node:fs';
 import { FULL_DISK, isFullDisk } from '../../system/full-disk.ts';
-import { demandUnix } from '../../system/real-processes.ts';
+import { requireUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { count } from '../../terminal/table.ts';
 import { formatBytes } from './bytes.ts';
@@ -43,7 +43,7 @@ export async function mrRun(
   inputs: readonly string[],
   options: MrRunOptions,
 ): Promise<number> {
-  demandUnix();
+  requireUnix();
   const began = performance.now();
   const progress = new MrProgress(io);
   const set = parseSettings(options.set ?? []);
@@ -67,25 +67,29 @@ export async function mrRun(
           started: (found, committed) => {
             if (found === 'unfinished')
               progress.line(
-                said(io, `resuming in ${options.out}: ${committed} of ${options.reduce} outputs are done`),
+                localize(
+                  io,
+                  `resuming in ${options.out}: ${committed} of ${options.reduce} outputs are done`,
+                ),
               );
           },
           verifying: () =>
             progress.line(
-              said(io, 'another version wrote these outputs; running the job again to check them'),
+              localize(io, 'another version wrote these outputs; running the job again to check them'),
             ),
           progress: (news) => progress.show(news),
-          died: (id, ending) => progress.line(said(io, `restarting ${id}: ${describeEnding(ending)}`)),
+          died: (id, ending) =>
+            progress.line(localize(io, `restarting ${id}: ${describeProcessExit(ending)}`)),
         },
       }),
     );
     progress.end();
     report(io, outcome, options, performance.now() - began);
     if (outcome.end === 'succeeded' && isEmpty(options))
-      progress.line(said(io, 'all outputs are empty: map emitted no pairs, or reduce wrote no lines'));
+      progress.line(localize(io, 'all outputs are empty: map emitted no pairs, or reduce wrote no lines'));
     return STATUS[outcome.end];
   } catch (error) {
-    if (error instanceof JobRefused) throw new UsageError(error.message);
+    if (error instanceof JobRefusedError) throw new UsageError(error.message);
     throw error;
   } finally {
     progress.end();
@@ -116,7 +120,7 @@ function report(io: Io, outcome: JobOutcome, options: MrRunOptions, ms: number):
   const { green, red, yellow, dim } = io.colors;
   const { out, reduce } = options;
   const say = (paint: (text: string) => string, end: string, more: string): void =>
-    io.out(`${paint(said(io, end))}  ${said(io, more)}`);
+    io.out(`${paint(localize(io, end))}  ${localize(io, more)}`);
   const some = `${outcome.committed} of ${reduce} outputs`;
   switch (outcome.end) {
     case 'finished-before':
@@ -130,18 +134,18 @@ function report(io: Io, outcome: JobOutcome, options: MrRunOptions, ms: number):
     }
     case 'failed':
       say(red, 'failed', outcome.failure ?? 'reason unknown');
-      if (isFullDisk(outcome.failure)) io.out(said(io, FULL_DISK));
+      if (isFullDisk(outcome.failure)) io.out(localize(io, FULL_DISK));
       break;
     case 'interrupted':
       say(yellow, 'interrupted', `${some} in ${out} are complete; run the same command to resume`);
   }
   const { counters = {}, skipped = 0, map, reduce: reducing } = outcome.progress ?? {};
   for (const [name, value] of Object.entries(counters)) io.out(dim(`  ${name}: ${value}`));
-  if (skipped > 0) io.out(dim(`  ${said(io, `skipped: ${skipped}`)}`));
+  if (skipped > 0) io.out(dim(`  ${localize(io, `skipped: ${skipped}`)}`));
   const again = (map?.attempts ?? 0) - (map?.total ?? 0) + (reducing?.attempts ?? 0) - (reducing?.total ?? 0);
   const backups = (map?.backups ?? 0) + (reducing?.backups ?? 0);
   if (outcome.end === 'succeeded' && again > 0)
     io.out(
-      dim(`  ${said(io, `tasks executed more than once: ${again}, including backup tasks: ${backups}`)}`),
+      dim(`  ${localize(io, `tasks executed more than once: ${again}, including backup tasks: ${backups}`)}`),
     );
 }

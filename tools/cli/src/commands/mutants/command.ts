@@ -1,5 +1,5 @@
 import { Option, type Command } from 'commander';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import {
   collect,
   forceOption,
@@ -12,13 +12,13 @@ import type { MutantsOptions } from './mutants.ts';
 
 /** Adds `lockstep mutants`. */
 export function addMutants(program: Command, io: Io, settle: (status: number) => void): void {
-  const closing = said(
+  const closing = localize(
     io,
     'The command exits with 1 if a mutant survives without an explanation. Explained mutants are\n' +
       "tested with only the first seed, and mutants that don't compile aren't counted. After an\n" +
       'interruption, the same command continues where it stopped.',
   );
-  const progress = said(
+  const progress = localize(
     io,
     'These operators imitate bugs of progress, which a later request often hides:\n' +
       "  dropped wake-up  one of a function's callers, or a callback, doesn't wake a loop\n" +

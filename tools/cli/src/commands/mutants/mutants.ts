@@ -1,23 +1,23 @@
 import { checkOutput, hasMark, readLimited } from '@lockstep/files';
 import {
-  account,
+  classifyOutcomes,
   explains,
   findMutants,
-  hunt,
+  testMutants,
   keyOf,
-  NotAList,
+  MalformedMutantListError,
   OPERATOR_NAMES,
   parseExplained,
   sample,
   solutionSources,
-  UnfitSuite,
-  type Account,
+  UnusableSuiteError,
+  type OutcomeClassification,
   type ExplainedGroup,
-  type HuntOptions,
+  type MutationTestOptions,
   type Mutant,
   type Outcome,
 } from '@lockstep/mutants';
-import { homeSeed, readJson, RESULTS_LIMIT, toJson } from '@lockstep/runs';
+import { localSeed, readJson, RESULTS_LIMIT, toJson } from '@lockstep/runs';
 import {
   buildSources,
   readReference,
@@ -39,7 +39,7 @@ import { writeOutput } from '../../system/write-output.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { asInternalError } from '../../terminal/internal-error.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { suggest } from '../../terminal/nearest.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { Progress } from '../../terminal/progress.ts';
@@ -125,7 +125,8 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   const chosen = choose(all, options, survivors);
   const known = new Set(all.map(keyOf));
   const gone = [...(survivors ?? [])].filter((key) => !known.has(key)).length;
-  if (gone > 0) io.err(said(io, `Survivors that the code no longer has, and so weren't tested: ${gone}.`));
+  if (gone > 0)
+    io.err(localize(io, `Survivors that the code no longer has, and so weren't tested: ${gone}.`));
   if (chosen.length === 0)
     throw new UsageError('No mutant matches these options, so there is nothing to test.');
   const layers = await loadLayers(labs, lab, {});
@@ -135,7 +136,7 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
     ...(options.test === undefined ? {} : { pattern: options.test }),
   });
   const tests = options.general === true ? generalOf(lab, inParts) : inParts;
-  const seeds = Array.from({ length: options.seeds }, (_, i) => homeSeed(i));
+  const seeds = Array.from({ length: options.seeds }, (_, i) => localSeed(i));
   const progress = new Progress(io, 'mutants', 'mutants');
   const size = `${count(chosen.length, 'mutant')} of ${all.length}, ${count(seeds.length, 'seed')} per test`;
   progress.line(`${lab.id} on ${visibleText(impl ?? 'reference')}: ${size}`);
@@ -152,9 +153,9 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
     return { found: outcomes, isInterrupted: signal.aborted };
   });
   progress.end();
-  if (isInterrupted) io.err(said(io, 'Interrupted. Run the same command again to continue.'));
+  if (isInterrupted) io.err(localize(io, 'Interrupted. Run the same command again to continue.'));
   const outcomes = found.filter(({ isFinal }) => isFinal);
-  const result = account(outcomes, all, groups);
+  const result = classifyOutcomes(outcomes, all, groups);
   if (options.json !== undefined) writeJson(options.json, lab, seeds, outcomes, result);
   show(io, outcomes, result, shortPath(list));
   if (isInterrupted) return EXIT.interrupted;
@@ -191,12 +192,12 @@ function reportOutcome(progress: Progress, { mutant, fate, isFinal }: Outcome): 
 async function huntOrExplain(
   chosen: readonly Mutant[],
   impl: string | undefined,
-  options: HuntOptions,
+  options: MutationTestOptions,
 ): Promise<Outcome[]> {
   try {
-    return await hunt(chosen, options);
+    return await testMutants(chosen, options);
   } catch (error) {
-    if (!(error instanceof UnfitSuite)) throw error;
+    if (!(error instanceof UnusableSuiteError)) throw error;
     if (impl === undefined || error.cause === undefined) throw asInternalError(error.message);
     throw new UsageError(`Mutants need a solution that passes, but ${visibleText(error.message)}`);
   }
@@ -210,7 +211,7 @@ function readList(file: string): readonly ExplainedGroup[] {
   try {
     return parseExplained(readLimited(file, EXPLAINED_LIMIT).toString(), shortPath(file));
   } catch (error) {
-    if (error instanceof NotAList) throw new UsageError(error.message);
+    if (error instanceof MalformedMutantListError) throw new UsageError(error.message);
     throw error;
   }
 }
@@ -270,7 +271,7 @@ function writeJson(
   lab: LabInfo,
   seeds: readonly string[],
   outcomes: readonly Outcome[],
-  { explained }: Account,
+  { explained }: OutcomeClassification,
 ): void {
   const reasons = new Map(explained.map(({ outcome, group }) => [outcome, group.reason]));
   const report: z.infer<typeof mutantsSchema> = {
@@ -307,22 +308,24 @@ function checkReportFile(
   if (json !== undefined) checkOutput(json, { inputs: [...inputs, again], isOurs, force });
 }
 
-function show(io: Io, outcomes: readonly Outcome[], result: Account, list: string): void {
+function show(io: Io, outcomes: readonly Outcome[], result: OutcomeClassification, list: string): void {
   const { unexplained, explained, refuted, stale } = result;
   if (unexplained.length > 0) io.out(survivorTable(io, unexplained));
   for (const { mutant, killer } of refuted) {
     const [where, why] = [`${mutant.file}:${mutant.line}`, `${killer?.test ?? ''}: ${killer?.message ?? ''}`];
     const by = fit(visibleText(why), 80);
-    io.out(said(io, `${io.colors.red(where)} is listed as equivalent in ${list}, but was caught by ${by}`));
+    io.out(
+      localize(io, `${io.colors.red(where)} is listed as equivalent in ${list}, but was caught by ${by}`),
+    );
     io.out(`  ${mutant.before}\n  ${mutant.after}`);
   }
   for (const { file, after } of stale)
-    io.err(said(io, `${list} lists a mutant that no longer exists: ${file}: ${after}`));
+    io.err(localize(io, `${list} lists a mutant that no longer exists: ${file}: ${after}`));
   const counted = outcomes.filter(({ fate }) => fate !== 'unbuilt').length;
   const killed = outcomes.filter(({ fate }) => fate === 'killed').length;
   const [all, survivors] = [count(counted, 'mutant'), count(explained.length, 'survivor')];
   const living = unexplained.length;
-  io.out(io.colors.bold(said(io, `${killed} of ${all} killed, ${survivors} explained, ${living} not.`)));
+  io.out(io.colors.bold(localize(io, `${killed} of ${all} killed, ${survivors} explained, ${living} not.`)));
 }
 
 function survivorTable(io: Io, unexplained: readonly Outcome[]): string {

@@ -6,7 +6,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Files } from '@lockstep/handouts/files';
 import type { Step } from '@lockstep/handouts/steps';
-import { isBegun, workAround } from '../../code/own-work.ts';
+import { isStarted, enclosingSolution } from '../../code/own-work.ts';
 import { startProgress } from '../../code/progress.ts';
 import { findLab, usableLabs } from '../../labs/choose.ts';
 import { withComments } from '../../labs/comments.ts';
@@ -21,7 +21,7 @@ import { showVitestAdvice, vitestFiles } from '../../labs/vitest-files.ts';
 import { refreshTypes, withSettings } from '../../labs/work-settings.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { fitted } from '../../terminal/fitted.ts';
-import { said, type Io, type Speech } from '../../terminal/io.ts';
+import { localize, type Io, type Localizer } from '../../terminal/io.ts';
 import { isInside, nextCommand, ownCommand, shortPath, shellWord } from '../../terminal/shell.ts';
 import { asHiddenTest, sampleTest, suiteSettings } from './suite-sample.ts';
 
@@ -36,7 +36,7 @@ export async function makeWork(io: Io, labId: string, folder: string | undefined
   // That folder may hold a student's solution, so it can't serve as the starter.
   if (target !== resolve(workFolder(lab)) && editedStarter('.', lab) !== undefined)
     io.out(
-      said(
+      localize(
         io,
         `The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep course --update".`,
       ),
@@ -44,7 +44,10 @@ export async function makeWork(io: Io, labId: string, folder: string | undefined
   // npx installs a clone into its cache for every command.
   if (IS_CHECKOUT && ownCommand().startsWith('npx'))
     io.out(
-      said(io, 'To save two seconds on each command, run "npm run global" once, and then leave out "npx".'),
+      localize(
+        io,
+        'To save two seconds on each command, run "npm run global" once, and then leave out "npx".',
+      ),
     );
   showVitestAdvice(io, lab, target);
   const [first] = handoutToPrint(io, lab) === undefined ? [] : readSteps(lab, io.page?.tag);
@@ -82,7 +85,7 @@ export async function startAtStep(
   );
   startProgress(lab, target, earlier);
   if (previous !== undefined) {
-    const warning = said(
+    const warning = localize(
       io,
       `This is our solution up to step ${previous.id}. Check your course's rules before you hand it in.`,
     );
@@ -101,7 +104,7 @@ function beginStep(io: Io, lab: LabInfo, step: Step, target: string): void {
   const isSingle = step.tests.length > 0 && (stop !== undefined || isOnPath(lab, step, target));
   const tests = isSingle ? `--step ${step.id} --watch` : '--watch --advance';
   const files = filesToEdit(io, lab, [step], target);
-  io.out(fitted(io, said(io, `Write your code in ${files}. This command tests it whenever you save:`)));
+  io.out(fitted(io, localize(io, `Write your code in ${files}. This command tests it whenever you save:`)));
   io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} ${tests}`)}`);
 }
 
@@ -120,7 +123,7 @@ export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}
   };
   const written = addFiles(target, files, { isPrivate: true });
   showWritten(io, target, written);
-  io.out(said(io, `Next: write tests in ${join(shortPath(target), 'hidden.ts')}, and run`));
+  io.out(localize(io, `Next: write tests in ${join(shortPath(target), 'hidden.ts')}, and run`));
   const file = shellWord(join(shortPath(target), 'hidden.ts'));
   const work = resolve(begunWork(lab));
   const impl = existsSync(join(work, lab.entry)) ? ` --impl ${shellWord(shortPath(work))}` : '';
@@ -144,7 +147,7 @@ export async function addOwnTest(io: Io, labId: string, folder: string | undefin
     ...vitestFiles(lab, target),
   });
   showWritten(io, target, written);
-  io.out(said(io, `Next: write tests in ${join(shortPath(target), sample)}, and run`));
+  io.out(localize(io, `Next: write tests in ${join(shortPath(target), sample)}, and run`));
   io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shown} --part ${OWN_PART}`)}`);
   return EXIT.ok;
 }
@@ -152,11 +155,13 @@ export async function addOwnTest(io: Io, labId: string, folder: string | undefin
 /** Returns the usual work folder, unless only the solution around the current folder has the lab's code. */
 function begunWork(lab: LabInfo): string {
   const usual = join(workRoot(), workFolder(lab));
-  return [usual, workAround(lab) ?? usual].find((folder) => existsSync(join(folder, lab.entry))) ?? usual;
+  return (
+    [usual, enclosingSolution(lab) ?? usual].find((folder) => existsSync(join(folder, lab.entry))) ?? usual
+  );
 }
 
-function sampleFor(io: Speech, lab: LabInfo): string {
-  return withComments(sampleTest(lab, REPO_ROOT), (text) => said(io, text));
+function sampleFor(io: Localizer, lab: LabInfo): string {
+  return withComments(sampleTest(lab, REPO_ROOT), (text) => localize(io, text));
 }
 
 /** Inside a checkout, work folders go in the checkout's root. Elsewhere they go in the current folder. */
@@ -165,7 +170,7 @@ function workRoot(): string {
 }
 
 /** What happened to each file that a folder needs. */
-export interface Written {
+export interface FileOutcomes {
   readonly added: readonly string[];
   /** Generated settings that were outdated, and that the user hadn't edited. */
   readonly updated: readonly string[];
@@ -178,7 +183,7 @@ export function writeWork(
   target: string,
   lab: LabInfo,
   code: Files = starterFiles(io, lab),
-): Written {
+): FileOutcomes {
   const files = { ...withSettings(code), ...vitestFiles(lab, target) };
   return addFiles(target, files, {}, (folder) => refreshTypes(io, folder));
 }
@@ -189,7 +194,7 @@ function addFiles(
   files: Files,
   options: WriteOptions = {},
   complete?: (folder: string) => void,
-): Written {
+): FileOutcomes {
   const added: string[] = [];
   const updated: string[] = [];
   const kept: string[] = [];
@@ -215,10 +220,11 @@ function addFiles(
   return { added, updated, kept };
 }
 
-function showWritten(io: Io, target: string, { added, updated, kept }: Written): void {
-  if (added.length > 0) io.out(fitted(io, said(io, `Added to ${shortPath(target)}: ${added.join(', ')}`)));
-  if (updated.length > 0) io.out(said(io, `Updated for this version of Lockstep: ${updated.join(', ')}`));
-  if (kept.length > 0) io.out(said(io, `Kept existing files: ${kept.join(', ')}`));
+function showWritten(io: Io, target: string, { added, updated, kept }: FileOutcomes): void {
+  if (added.length > 0)
+    io.out(fitted(io, localize(io, `Added to ${shortPath(target)}: ${added.join(', ')}`)));
+  if (updated.length > 0) io.out(localize(io, `Updated for this version of Lockstep: ${updated.join(', ')}`));
+  if (kept.length > 0) io.out(localize(io, `Kept existing files: ${kept.join(', ')}`));
   io.out('');
 }
 
@@ -228,11 +234,11 @@ function showNext(io: Io, lab: LabInfo, target: string): void {
   const hasSteps = readSteps(lab).some((step) => step.tests.length > 0);
   const tests = hasSteps ? '--watch --advance' : `--part ${part} --watch`;
   const command = nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} ${tests}`);
-  if (hasSteps && isBegun(lab, target)) return io.out(said(io, `To continue: ${command}`));
+  if (hasSteps && isStarted(lab, target)) return io.out(localize(io, `To continue: ${command}`));
   const what = lab.firstSteps === undefined ? `write ${join(path, lab.entry)}` : 'follow its first steps';
   const handout = join('labs', lab.id, 'README.md');
   // A course keeps its handouts outside the installed package.
   const shown = existsSync(handout) ? handout : shortPath(join(lab.folder, 'README.md'));
-  io.out(said(io, `Next: open ${shown}, ${what}, and see what passes:`));
+  io.out(localize(io, `Next: open ${shown}, ${what}, and see what passes:`));
   io.out(`  ${command}`);
 }

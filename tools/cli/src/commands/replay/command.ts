@@ -1,5 +1,5 @@
 import { Option, type Command } from 'commander';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import {
   collect,
   envOption,
@@ -80,7 +80,7 @@ export function addReplay(program: Command, io: Io, settle: (status: number) => 
       parseTime,
     )
     .option('--to <time>', 'list events up to this virtual time (from 0, unless --from is given)', parseTime)
-    .addHelpText('after', `\n${said(io, CLOSING)}`)
+    .addHelpText('after', `\n${localize(io, CLOSING)}`)
     .option('--race', 'for Go: fail the run at its first data race')
     .addOption(envOption())
     .action(async (file: string, options: ReplayOptions) => {

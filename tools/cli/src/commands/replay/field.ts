@@ -17,7 +17,7 @@ import { runForHistory } from '../../failures/run-for-history.ts';
 import type { WantedRun } from '../../failures/wanted-run.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { whileRecording } from '../../testing/explaining/early-verdict.ts';
 
 /**
@@ -38,7 +38,7 @@ export async function listField(
   );
   if (row === undefined) return undefined;
   if (row.fieldHistory === undefined) {
-    showProse(io, said(io, 'This run kills its process, so no changes were recorded.'));
+    showProse(io, localize(io, 'This run kills its process, so no changes were recorded.'));
     return row;
   }
   checkNames(row.fieldHistory, query);
@@ -52,7 +52,7 @@ export function listStoredField(io: Io, failure: Failure, query: HistoryQuery): 
   const history = storedHistory(failure, query);
   showProse(
     io,
-    said(
+    localize(
       io,
       "The run can't be repeated, so this list has gaps: the file keeps only the run's last changes, " +
         'and not all of those.',

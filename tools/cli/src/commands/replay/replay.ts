@@ -8,10 +8,10 @@ import {
   type Failure,
   type HistoryQuery,
 } from '@lockstep/test-harness/trace';
-import { lookFor, readFailure } from '../../code/failure-source.ts';
+import { resolveRecordedPath, readFailure } from '../../code/failure-source.ts';
 import { findFailure } from '../../code/output-folder.ts';
-import { hasKeptCode } from '../../code/recorded-code.ts';
-import { showWhose } from '../../code/whose.ts';
+import { hasSavedCode } from '../../code/recorded-code.ts';
+import { noteIfLoadedReference } from '../../code/reference-notice.ts';
 import { showEvents, showLogs } from '../../failures/events.ts';
 import { replayCommand, showFailure, type FailureViewOptions } from '../../failures/failure-view.ts';
 import { compareWithGraded } from '../../failures/graded-run.ts';
@@ -22,10 +22,10 @@ import { compareWithShared } from '../../failures/shared-run.ts';
 import { showPass } from '../../failures/show-pass.ts';
 import { runOfArguments } from '../../failures/typed-run.ts';
 import { MissingTest, runOfFile, type RunChoice, type WantedRun } from '../../failures/wanted-run.ts';
-import { writeApart, writeFailures } from '../../failures/write-failures.ts';
+import { writeUntrackedFailure, writeFailures } from '../../failures/write-failures.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { whileRecording } from '../../testing/explaining/early-verdict.ts';
 import { listField, listStoredField } from './field.ts';
 import { checkReplayed, rememberReplayed } from './replayed.ts';
@@ -50,7 +50,7 @@ async function replayAny(io: Io, source: string, request: ReplayRequest): Promis
     const status = await (history === undefined
       ? replayTest(io, wanted, request)
       : fieldOfTest(io, wanted, history, choice.graded));
-    showWhose(io, wanted);
+    noteIfLoadedReference(io, wanted);
     return status;
   }
   const failure = readFailure(source);
@@ -85,7 +85,7 @@ async function replayFile(io: Io, failure: Failure, file: string, request: Repla
     await (again === undefined
       ? checkReplayed(io, wanted, request, failure)
       : rememberReplayed(io, wanted, again));
-  showWhose(io, wanted);
+  noteIfLoadedReference(io, wanted);
   return status;
 }
 
@@ -101,9 +101,9 @@ async function showRecord(
   if (trace !== null) checkNode(listing.node, trace.nodes);
   showFailure(io, failure, { next: 'shrink', ...partOf(failure, listing) });
   io.out('');
-  io.out(io.colors.yellow(said(io, "This is the stored record, because its run can't be repeated.")));
+  io.out(io.colors.yellow(localize(io, "This is the stored record, because its run can't be repeated.")));
   if (trace !== null && trace.events.length < trace.total)
-    io.out(said(io, `It has ${trace.events.length} of the run's ${trace.total} events.`));
+    io.out(localize(io, `It has ${trace.events.length} of the run's ${trace.total} events.`));
   if (other === undefined) return EXIT.unknown;
   const again = replayCommand(io, file, choice.impl, choice.with);
   showOtherRun(io, other, choice.recorded === true ? `${again} --recorded` : again);
@@ -136,7 +136,7 @@ async function replayTest(io: Io, wanted: WantedRun, request: ReplayRequest): Pr
     return status;
   }
   const { file } = wanted;
-  if (wanted.isApart === true) writeApart(file, failure, loaded);
+  if (wanted.isApart === true) writeUntrackedFailure(file, failure, loaded);
   else await writeFailures(io, [failure], loaded);
   if (request.shrinks) return interruptible((signal) => shrinkAndShow(io, failure, loaded, file, signal));
   show(io, failure, row, file, request);
@@ -163,10 +163,10 @@ async function fieldOfFile(
   const wanted = await runOfFile(io, failure, file, choice).catch(async (error: unknown) => {
     const isTestGone = error instanceof MissingTest;
     if (!(error instanceof UsageError) || !(isTestGone || isCodeGone(failure, file, choice))) throw error;
-    if (!isTestGone && (await hasKeptCode(failure, file)))
+    if (!isTestGone && (await hasSavedCode(failure, file)))
       return runOfFile(io, failure, file, { ...choice, recorded: true });
     if (failure.lines?.changes === undefined) throw error;
-    io.err(said(io, error.message));
+    io.err(localize(io, error.message));
     return undefined;
   });
   if (wanted === undefined) {
@@ -181,13 +181,13 @@ async function fieldOfFile(
       ? showHeadline(io, row, row.verdict)
       : showPass(io, wanted.loaded.lab, row, 'passes now.');
   await compareWithRecord(io, failure, { wanted, row });
-  showWhose(io, wanted);
+  noteIfLoadedReference(io, wanted);
   return status;
 }
 
 function isCodeGone({ source }: Failure, file: string, { impl, reference }: RunChoice): boolean {
   if (source.kind !== 'folder' || impl !== undefined || reference === true) return false;
-  return lookFor(source.path ?? '.', file) === undefined;
+  return resolveRecordedPath(source.path ?? '.', file) === undefined;
 }
 
 /** Names a failure in one line, and returns the exit status. */
@@ -197,14 +197,18 @@ function showHeadline(
   verdict: Parameters<typeof headline>[0],
 ): number {
   io.out(
-    io.colors.red(`✗ ${said(io, `${test}, seed ${visibleText(seed)}: `)}${said(io, headline(verdict))}`),
+    io.colors.red(
+      `✗ ${localize(io, `${test}, seed ${visibleText(seed)}: `)}${localize(io, headline(verdict))}`,
+    ),
   );
   return EXIT.failed;
 }
 
 function showOtherPass(io: Io): number {
   io.out(
-    io.colors.yellow(`? ${said(io, 'This other run passes, which says nothing about the graded failure.')}`),
+    io.colors.yellow(
+      `? ${localize(io, 'This other run passes, which says nothing about the graded failure.')}`,
+    ),
   );
   return EXIT.unknown;
 }
@@ -221,7 +225,7 @@ function execute(
       whileRecording(io, `recording ${asked.test}`, (onVerdict) => record(signal, onVerdict)),
     );
   io.err(
-    said(io, 'Waiting for a debugger: attach an editor to the address below, or open chrome://inspect.'),
+    localize(io, 'Waiting for a debugger: attach an editor to the address below, or open chrome://inspect.'),
   );
   return interruptible((signal) => runDebugged(loaded, asked, stop, signal));
 }

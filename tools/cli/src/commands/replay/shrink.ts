@@ -1,12 +1,12 @@
 import { hasMark, isSameFile, writeWhole } from '@lockstep/files';
-import { engine, failureContext, toJson, type Loaded } from '@lockstep/runs';
+import { engine, failureContext, toJson, type LoadedImplementation } from '@lockstep/runs';
 import { shrinkFailure } from '@lockstep/runs/failures/shrink-failure';
 import {
   readingSizeOf,
   type ReadingSize,
   type RunSize,
   type ShrinkProgress,
-  type Shrunk,
+  type ShrinkResult,
 } from '@lockstep/test-harness/shrink';
 import { makeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { isShrinkable, showFailure } from '../../failures/failure-view.ts';
 import { contextOf, runAgain } from '../../failures/run-again.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { asInternalError } from '../../terminal/internal-error.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 
 /** Progress is printed after this many runs or milliseconds, whichever comes first. */
@@ -33,7 +33,7 @@ const TIME_LIMIT_MS = 60_000;
 export async function shrinkAndShow(
   io: Io,
   failure: Failure,
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   file: string,
   signal: AbortSignal,
 ): Promise<number> {
@@ -42,7 +42,7 @@ export async function shrinkAndShow(
       "Can't shrink a run that hangs or kills its process: each attempt would take seconds.",
     );
   }
-  io.err(said(io, 'shrinking for up to a minute; Ctrl-C stops early and keeps the smallest run so far.'));
+  io.err(localize(io, 'shrinking for up to a minute; Ctrl-C stops early and keeps the smallest run so far.'));
   const limit = AbortSignal.timeout(TIME_LIMIT_MS);
   const shrunk = await shrinkFailure(
     loaded,
@@ -52,17 +52,17 @@ export async function shrinkAndShow(
   const isInterrupted = signal.aborted;
   if (isInterrupted && (shrunk === undefined || !isSmaller(shrunk))) {
     io.err(
-      `lockstep: ${said(io, 'interrupted; nothing smaller has been found yet, so nothing was written.')}`,
+      `lockstep: ${localize(io, 'interrupted; nothing smaller has been found yet, so nothing was written.')}`,
     );
     return EXIT.interrupted;
   }
   if (shrunk === undefined && limit.aborted) {
-    io.out(said(io, UNREADABLE));
+    io.out(localize(io, UNREADABLE));
     return EXIT.failed;
   }
   if (shrunk === undefined) {
     const what = visibleText(failure.verdict.property);
-    io.out(said(io, `The run no longer violates "${what}", so there is nothing to shrink.`));
+    io.out(localize(io, `The run no longer violates "${what}", so there is nothing to shrink.`));
     return EXIT.ok;
   }
   const target = shrunkFileFor(file);
@@ -89,8 +89,8 @@ function shrunkFileFor(file: string): string {
 async function writeAndShow(
   io: Io,
   failure: Failure,
-  loaded: Loaded,
-  shrunk: Shrunk,
+  loaded: LoadedImplementation,
+  shrunk: ShrinkResult,
   target: string,
   isUnfinished: boolean,
 ): Promise<void> {
@@ -110,15 +110,17 @@ async function writeAndShow(
     next: isUnfinished ? 'shrink' : 'replay',
     ...(isReadable ? { rows: ROWS, recorded: row } : {}),
   });
-  io.out(`  ${said(io, 'Shrunk: ')}${said(io, describeShrunk(readingSizeOf(whole), now, shrunk.runs))}`);
-  if (!isReadable) io.out(`  ${said(io, UNREADABLE)}`);
+  io.out(
+    `  ${localize(io, 'Shrunk: ')}${localize(io, describeShrunk(readingSizeOf(whole), now, shrunk.runs))}`,
+  );
+  if (!isReadable) io.out(`  ${localize(io, UNREADABLE)}`);
 }
 
 const UNREADABLE =
   'The smallest run is still too long to print in full. These are the events that led to the failure.';
 
 /** The result is never larger than the original, but may be the same size. */
-function isSmaller({ before, after }: Shrunk): boolean {
+function isSmaller({ before, after }: ShrinkResult): boolean {
   return (
     after.events < before.events || after.faults < before.faults || after.simulatedMs < before.simulatedMs
   );
@@ -131,7 +133,7 @@ function progressPrinter(io: Pick<Io, 'err' | 'say'>): (progress: ShrinkProgress
     const now = { runs: progress.runs, atMs: performance.now() };
     if (now.runs - told.runs < PROGRESS_EVERY.runs && now.atMs - told.atMs < PROGRESS_EVERY.ms) return;
     told = now;
-    io.err(said(io, `shrinking: ${describeProgress(progress)} (Ctrl-C keeps the smallest so far)`));
+    io.err(localize(io, `shrinking: ${describeProgress(progress)} (Ctrl-C keeps the smallest so far)`));
   };
 }
 

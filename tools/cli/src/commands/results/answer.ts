@@ -5,7 +5,7 @@ import {
   fullName,
   gradedReplay,
   hiddenNames,
-  homeOptions,
+  localOptions,
   type LabResult,
   type SubmissionResult,
   type TestResult,
@@ -26,13 +26,13 @@ import { failureFileName, visibleText, type Failure } from '@lockstep/test-harne
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
 import { basename, join } from 'node:path';
 import { prepareGrading } from '../../grading/prepare.ts';
-import { speechOf } from '../../grading/speech.ts';
+import { pageLanguageOptions } from '../../grading/page-language-options.ts';
 import { withUsageErrors } from '../../grading/usage-errors.ts';
 import { buildWorked } from '../../grading/worked-code.ts';
 import { usableLabs } from '../../labs/choose.ts';
 import { isStudentEdition } from '../../system/installation.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { readRows, type Rows } from './rows.ts';
 
@@ -76,13 +76,13 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   // A search also overrides some of the seed's choices, and only the file has those.
   const needsFile = isSearch(test.id);
   const command = needsFile
-    ? `npx lockstep replay ${basename(file)} ${homeOptions({ ...lab, below: {} })}`
+    ? `npx lockstep replay ${basename(file)} ${localOptions({ ...lab, below: {} })}`
     : gradedReplay(lab, test.id, seed, failure.traceHash);
-  const say = (text: string): void => io.out(visibleText(said(io, text)));
-  io.out(visibleText(`${fullName(row)}, ${test.id}: ${said(io, causeOf(chosen.failure))}`));
+  const say = (text: string): void => io.out(visibleText(localize(io, text)));
+  io.out(visibleText(`${fullName(row)}, ${test.id}: ${localize(io, causeOf(chosen.failure))}`));
   for (const one of lab.deductions ?? []) if (one.test === test.id) say(describeDeduction(one));
   const view = viewOfFailure(shown, isHidden ? [] : [{ name: 'Replay it', command }]);
-  writeWhole(pageOf(file), await renderRunPage(speechOf(io).speech?.sayRun(view) ?? view), {
+  writeWhole(pageOf(file), await renderRunPage(pageLanguageOptions(io).speech?.sayRun(view) ?? view), {
     isPrivate: true,
   });
   if (needsFile) writeWhole(file, toJson(shown), { isPrivate: true });
@@ -111,7 +111,10 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
 function costlyRace(io: Io, { ceiling, raceCheck }: LabResult): string[] {
   const race = raceCheck?.races[0];
   if (race === undefined || ceiling?.property !== DATA_RACE) return [];
-  return [said(io, describeCeiling(ceiling)), ...describeRace(race, (text) => said(io, text)).split('\n')];
+  return [
+    localize(io, describeCeiling(ceiling)),
+    ...describeRace(race, (text) => localize(io, text)).split('\n'),
+  ];
 }
 
 /** A page shows a student's code, so we mustn't choose between a student's submissions. */

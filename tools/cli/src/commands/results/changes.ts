@@ -1,6 +1,6 @@
 import type { GradebookChange } from '@lockstep/grader';
 import { fit, visibleText } from '@lockstep/test-harness/text';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { renderTable } from '../../terminal/table.ts';
 
 /** Shows how an import will change the points in the gradebook. */
@@ -9,9 +9,9 @@ export function showChanges(io: Io, changes: readonly GradebookChange[]): void {
   const rest = changes.filter(isSame).length;
   if (changed.length > 0) {
     const columns = [
-      { title: said(io, 'student') },
-      { title: said(io, 'old points'), align: 'right' as const },
-      { title: said(io, 'new points'), align: 'right' as const },
+      { title: localize(io, 'student') },
+      { title: localize(io, 'old points'), align: 'right' as const },
+      { title: localize(io, 'new points'), align: 'right' as const },
     ];
     const rows = changed.map(({ student, before, after = '' }) => [
       fit(visibleText(student), 40),
@@ -20,7 +20,7 @@ export function showChanges(io: Io, changes: readonly GradebookChange[]): void {
     ]);
     io.err(renderTable({ ...io, colors: io.errColors }, columns, rows));
   }
-  if (rest > 0) io.err(said(io, `Students whose points stay the same: ${rest}.`));
+  if (rest > 0) io.err(localize(io, `Students whose points stay the same: ${rest}.`));
 }
 
 function isSame({ before, after }: GradebookChange): boolean {

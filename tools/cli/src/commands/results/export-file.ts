@@ -3,8 +3,8 @@
  * digest of each export that we wrote. We take any other file for the teacher's own.
  */
 import { checkOutput, isStream } from '@lockstep/files';
-import { BadGrading, namedLists, readGradingConfig, ResultsFolder } from '@lockstep/grader';
-import { keepNote, readNote } from '@lockstep/test-harness/programs';
+import { GradingError, namedLists, readGradingConfig, ResultsFolder } from '@lockstep/grader';
+import { writeCachedJson, readCachedJson } from '@lockstep/test-harness/programs';
 import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -37,7 +37,7 @@ export class ExportFile {
   }
 
   write(content: string | Uint8Array): void {
-    keepNote(noteOn(content), true);
+    writeCachedJson(noteOn(content), true);
     writeOutput(this.path, content, { isPrivate: true });
   }
 
@@ -57,7 +57,7 @@ export class ExportFile {
   #isOurs(): boolean {
     if (isStream(this.path)) return false;
     try {
-      return readNote(noteOn(readFileSync(this.path)), Boolean) === true;
+      return readCachedJson(noteOn(readFileSync(this.path)), Boolean) === true;
     } catch {
       // A file that we can't read is no export of ours.
       return false;
@@ -77,7 +77,7 @@ function listsOf(from: string): string[] {
   try {
     return [file, ...namedLists(readGradingConfig(file)).all];
   } catch (error) {
-    if (error instanceof BadGrading) return [file];
+    if (error instanceof GradingError) return [file];
     throw error;
   }
 }

@@ -1,11 +1,11 @@
 import {
-  BadGrading,
+  GradingError,
   EXPORT_FORMATS,
   exportResults,
   readExportHistory,
   ungradedUploads,
   writeExportHistory,
-  type Exported,
+  type ExportedFile,
   type ExportFormat,
   type ResultsFolder,
 } from '@lockstep/grader';
@@ -13,10 +13,10 @@ import { engine } from '@lockstep/runs';
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
 import { refuseDoubts } from '../../grading/doubts.ts';
 import { refuseOutdated, listSettingsOf } from '../../grading/outdated-results.ts';
-import { speechOf } from '../../grading/speech.ts';
+import { pageLanguageOptions } from '../../grading/page-language-options.ts';
 import { usableLabs } from '../../labs/choose.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { renderTable } from '../../terminal/table.ts';
 import { showChanges } from './changes.ts';
@@ -40,7 +40,7 @@ export interface ExportOptions {
   readonly deductedBy?: 'lockstep';
 }
 
-const MOST_NAMES = 8;
+const MAX_NAMES = 8;
 
 /** Writes results in another tool's format. */
 export async function exportCommand(
@@ -49,8 +49,10 @@ export async function exportCommand(
   options: ExportOptions,
 ): Promise<number> {
   if (format === undefined) {
-    const rows = Object.entries(EXPORT_FORMATS).map(([name, { about }]) => [name, said(io, about)]);
-    io.out(renderTable(io, [{ title: said(io, 'format') }, { title: said(io, 'description') }], rows));
+    const rows = Object.entries(EXPORT_FORMATS).map(([name, { about }]) => [name, localize(io, about)]);
+    io.out(
+      renderTable(io, [{ title: localize(io, 'format') }, { title: localize(io, 'description') }], rows),
+    );
     return EXIT.ok;
   }
   const target = options.to === undefined ? undefined : new ExportFile(options.to, options);
@@ -59,7 +61,7 @@ export async function exportCommand(
   } catch (error) {
     if (target?.removeEarlier() === true)
       io.err(
-        visibleText(said(io, `Removed the earlier export in ${target.path}, so that nobody uploads it.`)),
+        visibleText(localize(io, `Removed the earlier export in ${target.path}, so that nobody uploads it.`)),
       );
     throw error;
   }
@@ -76,27 +78,27 @@ async function write(
       `There is no format ${format}. Choose one of ${Object.keys(EXPORT_FORMATS).join(', ')}.`,
     );
   }
-  const { content, notes, changes, history } = await make(format, { ...options, ...speechOf(io) });
+  const { content, notes, changes, history } = await make(format, { ...options, ...pageLanguageOptions(io) });
   target?.checkFor(content);
   if (changes !== undefined) showChanges(io, changes);
-  for (const note of notes) io.err(visibleText(said(io, note)));
+  for (const note of notes) io.err(visibleText(localize(io, note)));
   if (target !== undefined) target.write(content);
   else if (typeof content === 'string') io.out(forTerminal(content));
   else throw new UsageError(`The format ${format} is binary. Choose an output file with --to.`);
   if (history !== undefined) remember(io, options.from, history);
-  if (options.to !== undefined) io.err(visibleText(said(io, `The export is in ${options.to}.`)));
+  if (options.to !== undefined) io.err(visibleText(localize(io, `The export is in ${options.to}.`)));
   return EXIT.ok;
 }
 
 /** Results in a read-only folder can still be exported. Points that we can't remember are safe from later exports. */
-function remember(io: Io, folder: string, history: NonNullable<Exported['history']>): void {
+function remember(io: Io, folder: string, history: NonNullable<ExportedFile['history']>): void {
   try {
     writeExportHistory(folder, history);
   } catch (error) {
     const { message } = error as Error;
     io.err(
       visibleText(
-        said(io, `Can't record this export, so later ones will leave its points alone: ${message}`),
+        localize(io, `Can't record this export, so later ones will leave its points alone: ${message}`),
       ),
     );
   }
@@ -109,10 +111,10 @@ async function refuseUngraded(folder: ResultsFolder): Promise<void> {
   const places = (await ungradedUploads(engine, folder, labs)).map((place) => shortPath(place));
   if (places.length === 0) return;
   const where = shortPath(folder.path);
-  const more = places.length > MOST_NAMES ? ' …' : '';
+  const more = places.length > MAX_NAMES ? ' …' : '';
   refuseDoubts([
     `These submissions are new or have changed since ${where} was graded:`,
-    `  ${places.slice(0, MOST_NAMES).join(', ')}${more}`,
+    `  ${places.slice(0, MAX_NAMES).join(', ')}${more}`,
     `Grade the class into ${where} again. If they are for other work, rename the class's folder instead.`,
   ]);
 }
@@ -134,8 +136,8 @@ function isFormat(name: string): name is ExportFormat {
 
 async function make(
   format: ExportFormat,
-  { from, student, speech, ...options }: ExportOptions & ReturnType<typeof speechOf>,
-): Promise<Exported> {
+  { from, student, speech, ...options }: ExportOptions & ReturnType<typeof pageLanguageOptions>,
+): Promise<ExportedFile> {
   const isAsGraded = options.asGraded === true;
   const { folder, results, isExcerpt } = readRows(from, student, isAsGraded);
   const { roster, column, outOf, lab, overwrite, encoding } = options;
@@ -167,7 +169,7 @@ async function make(
     });
     return { ...exported, notes: [...exported.notes, ...unchecked] };
   } catch (error) {
-    if (error instanceof BadGrading) throw new UsageError(error.message);
+    if (error instanceof GradingError) throw new UsageError(error.message);
     throw error;
   }
 }

@@ -5,11 +5,11 @@ import { safeFolderName, toJson } from '@lockstep/runs';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { speechOf } from '../../grading/speech.ts';
+import type { pageLanguageOptions } from '../../grading/page-language-options.ts';
 
 const PRIVATE = { isPrivate: true };
 
-type Speech = ReturnType<typeof speechOf>['speech'];
+type Speech = ReturnType<typeof pageLanguageOptions>['speech'];
 
 /** The folder of an oral check. Wherever a command stops, the teacher's copy has the answers to every sheet. */
 export class OralFolder {

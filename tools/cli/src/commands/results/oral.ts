@@ -1,13 +1,13 @@
 import { fullName, fullNameIn, type LabResult, type Question } from '@lockstep/grader';
 import { pageOf } from '@lockstep/grader/publish/folder/failure-pages';
-import { engine, ReferenceShelf, safeFolderName, testsOf } from '@lockstep/runs';
+import { engine, ReferenceCache, safeFolderName, testsOf } from '@lockstep/runs';
 import { describeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';
-import { speechOf } from '../../grading/speech.ts';
+import { pageLanguageOptions } from '../../grading/page-language-options.ts';
 import { usableLabs } from '../../labs/choose.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { count } from '../../terminal/table.ts';
@@ -27,7 +27,7 @@ export interface OralOptions {
 
 interface Task extends Rows {
   readonly io: Io;
-  readonly shelf: ReferenceShelf;
+  readonly shelf: ReferenceCache;
   readonly runs: number;
   readonly signal: AbortSignal;
 }
@@ -37,14 +37,14 @@ export function oral(io: Io, { from, student, runs, jobs = defaultJobs() }: Oral
   const rows = readRows(from, student);
   const { submissions } = rows.results;
   const aside = keepEarlierReport(join(rows.folder.path, 'oral'));
-  const folder = new OralFolder(join(rows.folder.path, 'oral'), speechOf(io).speech);
+  const folder = new OralFolder(join(rows.folder.path, 'oral'), pageLanguageOptions(io).speech);
   if (aside !== undefined)
-    io.out(said(io, `The answers to the earlier sheets are now in ${shortPath(aside)}.`));
+    io.out(localize(io, `The answers to the earlier sheets are now in ${shortPath(aside)}.`));
   return interruptible(async (signal) => {
     const task = {
       ...rows,
       io,
-      shelf: new ReferenceShelf(engine, await usableLabs()),
+      shelf: new ReferenceCache(engine, await usableLabs()),
       runs,
       signal,
     };
@@ -68,12 +68,15 @@ export function oral(io: Io, { from, student, runs, jobs = defaultJobs() }: Oral
     await Promise.all(Array.from({ length: jobs }, work));
     const written = submissions.length - without.size;
     io.out('');
-    io.out(said(io, `Wrote ${count(written, 'sheet')} for the students to ${shortPath(folder.sheets)}.`));
-    if (without.size > 0) io.out(visibleText(said(io, `No new sheet for: ${[...without].join(', ')}.`)));
+    io.out(localize(io, `Wrote ${count(written, 'sheet')} for the students to ${shortPath(folder.sheets)}.`));
+    if (without.size > 0) io.out(visibleText(localize(io, `No new sheet for: ${[...without].join(', ')}.`)));
     if (removed.length > 0)
-      io.out(visibleText(said(io, `Removed the earlier sheet and its answers for: ${removed.join(', ')}.`)));
-    if (written > 0) io.out(said(io, `Your copy, with the answers: ${shortPath(folder.report)}`));
-    if (signal.aborted) io.err(said(io, 'Interrupted. Use --student to write only the remaining sheets.'));
+      io.out(
+        visibleText(localize(io, `Removed the earlier sheet and its answers for: ${removed.join(', ')}.`)),
+      );
+    if (written > 0) io.out(localize(io, `Your copy, with the answers: ${shortPath(folder.report)}`));
+    if (signal.aborted)
+      io.err(localize(io, 'Interrupted. Use --student to write only the remaining sheets.'));
     return signal.aborted ? EXIT.interrupted : EXIT.ok;
   });
 }
@@ -88,7 +91,7 @@ interface Asked {
 async function questionsOn(task: Task, name: string, result: LabResult): Promise<Asked[] | undefined> {
   const { io, runs: budget, signal } = task;
   const who = fullNameIn(task.results.submissions, name);
-  const say = (text: string): void => io.out(visibleText(`${who}, ${result.lab}: ${said(io, text)}`));
+  const say = (text: string): void => io.out(visibleText(`${who}, ${result.lab}: ${localize(io, text)}`));
   try {
     const work = await workOf(task, name, result);
     if (typeof work === 'string') {
@@ -106,7 +109,7 @@ async function questionsOn(task: Task, name: string, result: LabResult): Promise
       const path = `failures/${safeFolderName(name)}/${result.lab}-${i + 1}.json`;
       const text = codeWithoutComments(work.files.get(file) ?? '');
       const answer = { answer: answerOf(io, failure), test: failure.test.id, page: pageOf(path) };
-      const evidence = { about: said(io, failure.test.about), passed, tried };
+      const evidence = { about: localize(io, failure.test.about), passed, tried };
       return { question: { lab: result.lab, file, text, from, to, ...answer, evidence }, failure, path };
     });
   } catch (error) {
@@ -132,5 +135,5 @@ async function workOf({ folder, shelf }: Task, name: string, result: LabResult):
 
 /** The first sentence of the failure's report. */
 function answerOf(io: Io, failure: Failure): string {
-  return describeFailure(failure, (text) => said(io, text)).summary;
+  return describeFailure(failure, (text) => localize(io, text)).summary;
 }

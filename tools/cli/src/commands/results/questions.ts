@@ -3,9 +3,16 @@
  * pass without, and that matters only under some fault.
  */
 import { solutionSources } from '@lockstep/mutants';
-import { engine, homeSeed, jobBase, recordFailures, runMany, type Loaded } from '@lockstep/runs';
 import {
-  changedPlaces,
+  engine,
+  localSeed,
+  jobBase,
+  recordFailures,
+  runMany,
+  type LoadedImplementation,
+} from '@lockstep/runs';
+import {
+  changedStatements,
   ChildKeeper,
   type LabInfo,
   type Row,
@@ -38,14 +45,14 @@ const IMPATIENT = { tellLoops: true, limits: { eventSteps: 5_000_000, eventCpuMs
 const MAX_GROWTH = 3;
 /** The search goes on for this many runs while it has no question, because most removals make none. */
 const RUNS_FOR_FIRST = 150;
-const SEED = homeSeed(0);
+const SEED = localSeed(0);
 
 /** A student's solution to one lab. */
 export interface Work {
   readonly name: string;
   readonly lab: LabInfo;
   readonly files: ReadonlyMap<string, string>;
-  readonly layers: Loaded['layers'];
+  readonly layers: LoadedImplementation['layers'];
   /** The graded tests that it passed. */
   readonly tests: readonly TestInfo[];
   /** The lab's tests that weren't graded. */
@@ -79,7 +86,7 @@ interface Candidate extends Omit<Finding, 'failure'> {
 /** A removal that no test has failed yet. */
 interface Trial {
   readonly removal: Removal;
-  readonly loaded: Loaded;
+  readonly loaded: LoadedImplementation;
   /** The runs that the removal changes. */
   readonly exposed: readonly Row[];
   /** The simplest run that reaches the statement. It shows whether a condition has an effect. */
@@ -114,7 +121,7 @@ class Search {
   readonly #baseline: Row[] = [];
   /** The removals that no test has failed yet, each with the tests that it has passed. */
   readonly #open: Map<Removal, Set<string>>;
-  readonly #built = new Map<Removal | undefined, Loaded | undefined>();
+  readonly #built = new Map<Removal | undefined, LoadedImplementation | undefined>();
   readonly #candidates: Candidate[] = [];
   #runaways = 0;
 
@@ -178,7 +185,7 @@ class Search {
   async #trials(): Promise<Trial[]> {
     const original = await this.#load();
     if (original === undefined || this.#baseline.length < 3) return [];
-    const placesOf = changedPlaces(original.bundle);
+    const placesOf = changedStatements(original.bundle);
     const trials: Trial[] = [];
     for (const [removal, tried] of [...this.#open].slice(0, MAX_REMOVALS)) {
       const loaded = this.#signal.aborted ? undefined : await this.#load(removal);
@@ -238,7 +245,12 @@ class Search {
   }
 
   /** Returns `undefined` if the run was cut off. */
-  async #run(loaded: Loaded, test: string, maxEvents: number, tellPlaces = false): Promise<Row | undefined> {
+  async #run(
+    loaded: LoadedImplementation,
+    test: string,
+    maxEvents: number,
+    tellPlaces = false,
+  ): Promise<Row | undefined> {
     const base = { ...jobBase(loaded), ...IMPATIENT, tellPlaces };
     const options = { signal: this.#signal, keepers: [this.keeper] };
     const run = { test, seed: SEED, maxEvents };
@@ -254,7 +266,7 @@ class Search {
   }
 
   /** Builds the code without a statement, or unchanged. */
-  async #load(removal?: Removal): Promise<Loaded | undefined> {
+  async #load(removal?: Removal): Promise<LoadedImplementation | undefined> {
     if (this.#built.has(removal)) return this.#built.get(removal);
     const { name, lab, files, layers } = this.#work;
     const changed = new Map<string, string>();

@@ -1,6 +1,6 @@
 import {
   fullName,
-  meantPerhaps,
+  suggestStudents,
   ResultsFolder,
   rowsOfStudent,
   type Results,
@@ -68,7 +68,7 @@ function rowsOfOne(all: readonly SubmissionResult[], student: string): Submissio
   if (fitting.length === 0) {
     const everybody = all.map(({ students = [] }) => ({ students }));
     throw new UsageError(
-      `There is no student "${student}" in the results.${meantPerhaps(student, everybody)}`,
+      `There is no student "${student}" in the results.${suggestStudents(student, everybody)}`,
     );
   }
   // One student's id may be another's alias.

@@ -1,15 +1,15 @@
 import {
   explainDispute,
   type ClusterEvents,
-  type Ending,
+  type ProcessExit,
   type Leader,
   type Recovery,
   type ReplicaGroup,
   type ShardMove,
 } from '@lockstep/cluster';
-import { describeEnding } from '@lockstep/mr';
+import { describeProcessExit } from '@lockstep/mr';
 import { fit } from '@lockstep/test-harness/text';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { GLUE, linesOf } from '../../terminal/lines.ts';
 import { shortPath } from '../../terminal/shell.ts';
 
@@ -51,18 +51,18 @@ export class ClusterView implements ClusterEvents {
     this.#doors.add(id);
     const { bold, dim } = this.#io.colors;
     if (this.#doors.size > 1)
-      return this.#line(`${bold(`redis-cli -p ${port}`)} ${said(this.#io, `connects to ${id}`)}`);
+      return this.#line(`${bold(`redis-cli -p ${port}`)} ${localize(this.#io, `connects to ${id}`)}`);
     const isOne = new Set(this.#pids.values()).size === 1;
     const processes = [...this.#pids].map(([id, pid], n) =>
-      n === 0 ? said(this.#io, `${id} is process ${pid}`) : `${id}${GLUE}${pid}`,
+      n === 0 ? localize(this.#io, `${id} is process ${pid}`) : `${id}${GLUE}${pid}`,
     );
     const text = isOne
-      ? said(this.#io, `${[...this.#pids.keys()].join(', ')} are in this process`)
+      ? localize(this.#io, `${[...this.#pids.keys()].join(', ')} are in this process`)
       : processes.join(', ');
     for (const line of linesOf(text, this.#io.columns)) this.#line(line);
     this.#say(`their disks are in ${this.#data}`);
-    const where = said(this.#io, `connects to ${this.#host}:${port}`);
-    this.#line(`${bold(`redis-cli -p ${port}`)} ${where}  ${dim(said(this.#io, 'Ctrl-C stops'))}`);
+    const where = localize(this.#io, `connects to ${this.#host}:${port}`);
+    this.#line(`${bold(`redis-cli -p ${port}`)} ${where}  ${dim(localize(this.#io, 'Ctrl-C stops'))}`);
   }
 
   leader(group: string, leader: Leader | undefined): void {
@@ -82,8 +82,8 @@ export class ClusterView implements ClusterEvents {
     this.#clients = clients;
   }
 
-  died(id: string, ending: Ending): void {
-    this.#say(`${id} stopped and will be restarted: ${describeEnding(ending)}`);
+  died(id: string, ending: ProcessExit): void {
+    this.#say(`${id} stopped and will be restarted: ${describeProcessExit(ending)}`);
   }
 
   keptDown(id: string): void {
@@ -117,7 +117,7 @@ export class ClusterView implements ClusterEvents {
   }
 
   #say(text: string): void {
-    this.#line(said(this.#io, text));
+    this.#line(localize(this.#io, text));
   }
 
   #line(text: string): void {
@@ -129,11 +129,14 @@ export class ClusterView implements ClusterEvents {
     const rate = Math.round(((this.#commands - this.#counted) * 1000) / RATE_EVERY_MS);
     this.#counted = this.#commands;
     const leaders = [...this.#leaders.values()].map((leader) =>
-      said(this.#io, leader === undefined ? 'no leader' : (`${leader.id} in term ${leader.term}` as const)),
+      localize(
+        this.#io,
+        leader === undefined ? 'no leader' : (`${leader.id} in term ${leader.term}` as const),
+      ),
     );
     this.#clear();
     const clients = `${this.#clients} ${this.#clients === 1 ? 'client' : 'clients'}`;
-    const parts = [`${rate} commands/s`, clients].map((part) => said(this.#io, part));
+    const parts = [`${rate} commands/s`, clients].map((part) => localize(this.#io, part));
     const text = [...parts, ...(leaders.length === 0 ? [] : [leaders.join(', ')])].join(' · ');
     // Truncate the line, because a wrapped line couldn't be erased.
     process.stderr.write(this.#io.errColors.dim(fit(text, process.stderr.columns - 1)));
@@ -149,48 +152,48 @@ function describeRecovery(io: Io, id: string, recovery: Recovery): string {
   const servers = 'servers' in recovery ? recovery.servers.join(', ') : '';
   switch (recovery.step) {
     case 'damaged':
-      return said(
+      return localize(
         io,
         `${id} has a damaged disk, and needs a running majority to replace it: ${recovery.reason}`,
       );
     case 'set-aside':
-      return said(io, `${id} has moved its damaged disk to ${shortPath(recovery.path)}`);
+      return localize(io, `${id} has moved its damaged disk to ${shortPath(recovery.path)}`);
     case 'lost':
-      return said(io, `${id} has lost its disk; it will rejoin with an empty one after an election`);
+      return localize(io, `${id} has lost its disk; it will rejoin with an empty one after an election`);
     case 'answer':
-      return said(
+      return localize(
         io,
         `${id} is waiting for ${servers} to be up, with the same secret and restored backup, if any`,
       );
     case 'upgrade':
-      return said(io, `${id} refuses ${servers} until you upgrade Lockstep there`);
+      return localize(io, `${id} refuses ${servers} until you upgrade Lockstep there`);
     case 'forked':
-      return said(
+      return localize(
         io,
         `${id} goes on without ${servers}, from another cluster or clone: move those folders away, and restart`,
       );
     case 'paused':
       return recovery.awaited.length === 0
-        ? said(io, explainDispute(id, recovery))
-        : said(
+        ? localize(io, explainDispute(id, recovery))
+        : localize(
             io,
             `${id} is waiting for ${recovery.awaited.join(', ')}, to tell which folder is an old copy or a clone`,
           );
     case 'resumed':
-      return said(io, `${id} fits the other servers again, and continues`);
+      return localize(io, `${id} fits the other servers again, and continues`);
     case 'majority':
       return [
-        said(
+        localize(
           io,
           `${servers} have no data, so ${id} can't rejoin: restore a backup into new folders on all nodes`,
         ),
-        said(io, 'if the cluster has never served, stop all nodes and remove all their folders instead'),
+        localize(io, 'if the cluster has never served, stop all nodes and remove all their folders instead'),
       ].join('\n');
     case 'agreement':
-      return said(io, `${id} is waiting for the others to accept its new disk`);
+      return localize(io, `${id} is waiting for the others to accept its new disk`);
     case 'election':
-      return said(io, `${id} is waiting for the others to elect a leader and commit an entry`);
+      return localize(io, `${id} is waiting for the others to elect a leader and commit an entry`);
     case 'rejoined':
-      return said(io, `${id} has rejoined, and gets the data from the leader`);
+      return localize(io, `${id} has rejoined, and gets the data from the leader`);
   }
 }

@@ -1,6 +1,6 @@
-import { ClusterRefused, isNewFolder, OtherCode, runCluster } from '@lockstep/cluster';
+import { ClusterRefused, isNewFolder, CodeMismatchError, runCluster } from '@lockstep/cluster';
 import type { Machines, RunClusterOptions } from '@lockstep/cluster';
-import { describeEnding } from '@lockstep/mr';
+import { describeProcessExit } from '@lockstep/mr';
 import { ignoreInGit } from '@lockstep/files';
 import { chooseCode } from '../../code/choose-code.ts';
 import { codeOf, describeCode, SYSTEMS } from '../../code/cluster-code.ts';
@@ -8,11 +8,11 @@ import { loadImplementation, type ImplementationOptions } from '../../code/load.
 import { onlySimulated } from '../../code/other-language.ts';
 import { runCommand } from '../../code/run-command.ts';
 import { findLab, usableLabs } from '../../labs/choose.ts';
-import { demandUnix } from '../../system/real-processes.ts';
+import { requireUnix } from '../../system/real-processes.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { readFirstLine, readPassword } from '../../terminal/first-line.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { ClusterView } from './cluster-view.ts';
 
@@ -36,7 +36,7 @@ const DEFAULT_GROUPS = 2;
 
 /** Runs a lab's system until Ctrl-C, and reports leader changes. */
 export async function run(io: Io, labId: string, options: RunOptions): Promise<number> {
-  demandUnix();
+  requireUnix();
   const labs = await usableLabs();
   const lab = findLab(labs, labId);
   const { id } = lab;
@@ -68,23 +68,23 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
   };
   io.out(describeCode(io, cluster.code));
   if (await isNewFolder(data))
-    io.out(said(io, `${shortPath(data)} is a new folder, so it has no data from earlier runs`));
+    io.out(localize(io, `${shortPath(data)} is a new folder, so it has no data from earlier runs`));
   const view = new ClusterView(io, shortPath(data), options.host);
   try {
     const outcome = await interruptible((signal) => runCluster({ ...cluster, signal, events: view }));
     view.end();
     if (outcome.end === 'failed') {
-      io.err(`run: ${said(io, `${outcome.id} keeps crashing: ${describeEnding(outcome.ending)}`)}`);
+      io.err(`run: ${localize(io, `${outcome.id} keeps crashing: ${describeProcessExit(outcome.ending)}`)}`);
       if (view.damaged.has(outcome.id))
-        io.err(said(io, 'If no majority has intact disks, restore a backup into a new folder.'));
+        io.err(localize(io, 'If no majority has intact disks, restore a backup into a new folder.'));
       return EXIT.failed;
     }
-    io.out(said(io, `stopped; run the same command to continue with the data in ${shortPath(data)}`));
+    io.out(localize(io, `stopped; run the same command to continue with the data in ${shortPath(data)}`));
     return EXIT.ok;
   } catch (error) {
-    if (error instanceof OtherCode) {
+    if (error instanceof CodeMismatchError) {
       const command = runCommand(io, { system, code: error.code }, flagsOf({ ...options, data }));
-      throw new UsageError(`${error.message} ${said(io, `To continue with its data, run ${command}`)}`);
+      throw new UsageError(`${error.message} ${localize(io, `To continue with its data, run ${command}`)}`);
     }
     if (error instanceof ClusterRefused) throw new UsageError(error.message);
     throw error;

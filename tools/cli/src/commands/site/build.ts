@@ -1,4 +1,4 @@
-import { engine, ownLayersOf, ReferenceShelf } from '@lockstep/runs';
+import { engine, ownLayersOf, ReferenceCache } from '@lockstep/runs';
 import {
   assembleSite,
   lessonAsset,
@@ -18,7 +18,7 @@ import { findLab } from '../../labs/choose.ts';
 import { sitePrograms } from '../../labs/site-programs.ts';
 import { LANGUAGES } from '../../language/language.ts';
 import { wordsOf } from '../../language/page-language.ts';
-import { lessonWords, speech } from '../../language/translate.ts';
+import { lessonWords, localizerFor } from '../../language/translate.ts';
 import { textsIn } from './content.ts';
 import { helpFor } from './help.ts';
 import { ShownRuns } from './shown-runs.ts';
@@ -35,7 +35,7 @@ export async function buildSite(ids: readonly string[], hasSolutions: boolean): 
   const named = ids.map((id) => findLab(all, id));
   const needed = named.flatMap((lab) => [lab.id, ...lab.layers, ...ownLayersOf(lab)]);
   const labs = all.filter(({ id }) => ids.length === 0 || needed.includes(id));
-  const shelf = new ReferenceShelf(engine, all);
+  const shelf = new ReferenceCache(engine, all);
   const shown = new ShownRuns(hasSolutions ? labs : []);
   const help = new Map(hasSolutions ? labs.flatMap(helpFor) : []);
   const data = new Map<string, unknown>([...help, ['test-types.json', testTypes(labs)]]);
@@ -69,7 +69,7 @@ async function lessonFiles(all: readonly LabInfo[], labs: readonly LabInfo[]): P
     for (const language of LANGUAGES.filter((tag) => tag !== 'en')) {
       const own = Object.entries(lessonWords(language)).filter(([text]) => texts.includes(text));
       files.set(lessonAsset(lesson.id, language), {
-        ...wordsOf(speech(language), phrases),
+        ...wordsOf(localizerFor(language), phrases),
         ...Object.fromEntries(own),
       });
     }

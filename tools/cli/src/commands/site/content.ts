@@ -23,14 +23,14 @@ import { findHandout } from '../../labs/handout-order.ts';
 import { explainedMistakes } from '../../labs/mistakes.ts';
 import { starterFiles } from '../../labs/starter.ts';
 import { readSolution, storedSteps } from '../../labs/stored.ts';
-import type { Speech } from '../../terminal/io.ts';
+import type { Localizer } from '../../terminal/io.ts';
 import { solutionTypes, submissionCompilerOptions } from '../../labs/submission-types.ts';
 import { contractFiles } from '../../labs/work-settings.ts';
 import { translatedWork } from '../../labs/worked-comments.ts';
 import type { Language } from '../../language/language.ts';
 import { wordsOf } from '../../language/page-language.ts';
-import { siteWords, speech } from '../../language/translate.ts';
-import { said } from '../../terminal/io.ts';
+import { siteWords, localizerFor } from '../../language/translate.ts';
+import { localize } from '../../terminal/io.ts';
 import { labFacts } from './lab-facts.ts';
 import type { ShownRuns } from './shown-runs.ts';
 
@@ -49,8 +49,8 @@ export function textsIn(
   phrases: readonly PhraseOfText[] = [],
   hasSolutions = true,
 ): Map<string, object> {
-  const io = speech(language);
-  const say = (text: string): string => said(io, text);
+  const io = localizerFor(language);
+  const say = (text: string): string => localize(io, text);
   const documents = ['course', ...(hasSolutions ? [SHORT_COURSE] : []), 'go'].flatMap((name) => {
     const path = findDocument(name, language);
     return path === undefined ? [] : [{ name, path }];
@@ -107,7 +107,7 @@ export function textsIn(
   ]);
 }
 
-function editorTypes(io: Speech): Types {
+function editorTypes(io: Localizer): Types {
   const files = Object.entries(solutionTypes(contractFiles(io)));
   return {
     options: submissionCompilerOptions(`/${API_FOLDER}`),

@@ -1,4 +1,4 @@
-import type { Action, AskedRun, ShownRun } from '@lockstep/site/formats';
+import type { Action, RequestedRun, ShownRun } from '@lockstep/site/formats';
 import { hasReference, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -92,7 +92,7 @@ export class ShownRuns {
       : { ...run, name, title: say(title), story: [say(story), say(moral)] };
   }
 
-  #of(lab: LabInfo, bug: string | undefined, runs: readonly AskedRun[]): ShownRun | undefined {
+  #of(lab: LabInfo, bug: string | undefined, runs: readonly RequestedRun[]): ShownRun | undefined {
     const needed = this.#labs.filter((one) => one === lab || lab.layers.includes(one.id));
     if (needed.length <= lab.layers.length || !needed.every(hasReference)) return undefined;
     if (bug === undefined) return { lab: lab.id, runs };

@@ -9,7 +9,7 @@ import { isStudentEdition } from '../../system/installation.ts';
 import { openInBrowser } from '../../system/open.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { wordsOf } from '../../terminal/options.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { buildSite } from './build.ts';
@@ -40,15 +40,15 @@ export async function site(
   const hasSolutions = out === undefined || isCourse || withSolutions === true;
   if (out !== undefined && !hasSolutions) refuseInTerm(out);
   if (out !== undefined) checkFolder(out, force);
-  io.err(`lockstep: ${said(io, 'building the site')}`);
+  io.err(`lockstep: ${localize(io, 'building the site')}`);
   await nameEditedStarters(io, wordsOf(labs));
   const files = await buildSite(wordsOf(labs), hasSolutions);
   if (out !== undefined) {
     write(resolve(out), files);
     io.out(
-      said(io, `Wrote the site to ${shortPath(resolve(out))}. Any web server can host it, at any path.`),
+      localize(io, `Wrote the site to ${shortPath(resolve(out))}. Any web server can host it, at any path.`),
     );
-    if (!isCourse) io.out(said(io, hasSolutions ? 'It contains our solutions.' : WITHOUT_SOLUTIONS));
+    if (!isCourse) io.out(localize(io, hasSolutions ? 'It contains our solutions.' : WITHOUT_SOLUTIONS));
     return EXIT.ok;
   }
   const server = await serveSite(files, port).catch((error: NodeJS.ErrnoException) => {
@@ -59,7 +59,7 @@ export async function site(
   });
   const url = `http://127.0.0.1:${port}/`;
   const stopped = interruptible((signal) => once(signal, 'abort'));
-  io.out(said(io, `The course is at ${url} until you press Ctrl-C.`));
+  io.out(localize(io, `The course is at ${url} until you press Ctrl-C.`));
   await openInBrowser(io.page === undefined ? url : `${url}?lang=${io.page.tag}`);
   await stopped;
   server.closeAllConnections();
@@ -72,7 +72,7 @@ async function nameEditedStarters(io: Io, ids: readonly string[]): Promise<void>
   for (const lab of await engine.discoverLabs()) {
     if (editedStarter('.', lab) === undefined || (ids.length > 0 && !ids.includes(lab.id))) continue;
     io.err(
-      said(
+      localize(
         io,
         `The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep course --update".`,
       ),

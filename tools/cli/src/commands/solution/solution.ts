@@ -6,7 +6,7 @@ import { currentStep } from '../../code/current-step.ts';
 import { designBlocks } from '../../labs/step-text.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { fitted } from '../../terminal/fitted.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { nextCommand } from '../../terminal/shell.ts';
 
 /** The options of `lockstep solution`. */
@@ -31,25 +31,25 @@ export async function showSolution(
   const title = pieces.map((piece) => piece.title).join('; ');
   const tell = (message: string): void => io.err(fitted(io, message));
   if (options.yes !== true) {
-    tell(said(io, `This shows our solution to step ${id}, "${title}", and you can't unsee it.`));
+    tell(localize(io, `This shows our solution to step ${id}, "${title}", and you can't unsee it.`));
     tell(
-      said(
+      localize(
         io,
         "You'll learn more if you try the hints first. If you take this course for a grade, check its rules.",
       ),
     );
-    tell(said(io, `To see it anyway: ${nextCommand(io, `solution ${lab.id} --step ${id} --yes`)}`));
+    tell(localize(io, `To see it anyway: ${nextCommand(io, `solution ${lab.id} --step ${id} --yes`)}`));
     return EXIT.ok;
   }
   for (const block of pieces.flatMap((piece) => designBlocks({ ...io, colors: io.errColors }, lab, piece)))
     io.err(`${block}\n`);
   const diff = diffOf(before, after);
   if (diff === '')
-    tell(said(io, 'Our solution needs no change in this step. Look for a bug in an earlier step.'));
+    tell(localize(io, 'Our solution needs no change in this step. Look for a bug in an earlier step.'));
   for (const line of diff.split('\n').slice(0, -1)) io.out(coloured(io, line));
   if (next !== undefined)
     tell(
-      said(
+      localize(
         io,
         `To continue from our code, in a new folder: ${nextCommand(io, `new ${lab.id} --step ${next.id}`)}`,
       ),

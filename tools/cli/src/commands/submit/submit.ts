@@ -17,12 +17,12 @@ import { loadOtherLanguage } from '../../code/other-language.ts';
 import { isStarter } from '../../code/own-work.ts';
 import { commandName } from '../../labs/assignments.ts';
 import { chooseTests, usableLabs } from '../../labs/choose.ts';
-import { suggestLooking } from '../../labs/course-scoring.ts';
+import { suggestNewSeeds } from '../../labs/course-scoring.ts';
 import { outdatedInstallation } from '../../system/installation.ts';
 import { writeOutput } from '../../system/write-output.ts';
 import { BrokenWork, EXIT, UsageError } from '../../terminal/exit.ts';
-import { said, type Io } from '../../terminal/io.ts';
-import { LOOK_MINUTES } from '../../terminal/seed-option.ts';
+import { localize, type Io } from '../../terminal/io.ts';
+import { SEARCH_MINUTES } from '../../terminal/seed-option.ts';
 import { ownCommand, shortPath, shellWord } from '../../terminal/shell.ts';
 
 /** A repository has too many of these to list. */
@@ -84,14 +84,14 @@ export async function submit(
     await showFailures(io, labs, packed.adapted ?? lab, packed, { ...options, impl: path });
     // A failure in the archive wouldn't be remembered for the folder in which the student fixes it.
     const look = command(packed.adapted === undefined ? code : path);
-    io.out(`${suggestLooking(io, lab)}\n  ${look} --minutes ${LOOK_MINUTES}`);
+    io.out(`${suggestNewSeeds(io, lab)}\n  ${look} --minutes ${SEARCH_MINUTES}`);
     return EXIT.ok;
   } catch (error) {
     if (!(error instanceof BrokenWork)) throw error;
     const refusal = `The grader would refuse ${shortPath(path)}: ${error.message}`;
-    io.out(`${io.colors.red('✗')} ${said(io, refusal)}`);
+    io.out(`${io.colors.red('✗')} ${localize(io, refusal)}`);
     if (existsSync(target))
-      io.out(said(io, `${shortPath(target)} still has an earlier version of your code.`));
+      io.out(localize(io, `${shortPath(target)} still has an earlier version of your code.`));
     return EXIT.failed;
   }
 }
@@ -174,18 +174,18 @@ async function build(
 
 function showPacked(io: Io, lab: LabInfo, packed: Packed, command: string, target: string): void {
   const { listed, entries, notes, doubts } = packed;
-  for (const note of notes) io.out(said(io, note));
-  for (const doubt of doubts) io.out(io.colors.yellow(`! ${said(io, doubt)}`));
+  for (const note of notes) io.out(localize(io, note));
+  for (const doubt of doubts) io.out(io.colors.yellow(`! ${localize(io, doubt)}`));
   if (doubts.length === 0 && outdatedInstallation() === undefined)
     for (const entry of entries)
       io.out(
-        `${io.colors.green('✓')} ${said(io, `The grader will accept ${entry} and the files it imports.`)}`,
+        `${io.colors.green('✓')} ${localize(io, `The grader will accept ${entry} and the files it imports.`)}`,
       );
-  io.out(said(io, `Hand in ${shortPath(target)}: ${listed}`));
+  io.out(localize(io, `Hand in ${shortPath(target)}: ${listed}`));
   // Only a course's terms say what the grader runs the lab on.
   for (const id of entries.length === 1 && lab.course === undefined ? lab.layers : [])
-    io.out(said(io, `If your teacher grades this lab on your own ${id}, add --with ${id}=FOLDER`));
-  io.out(said(io, `This didn't run any tests. To see your points, run "${command}".`));
+    io.out(localize(io, `If your teacher grades this lab on your own ${id}, add --with ${id}=FOLDER`));
+  io.out(localize(io, `This didn't run any tests. To see your points, run "${command}".`));
 }
 
 /**
@@ -206,11 +206,11 @@ async function showFailures(
   const warn = (text: string): void =>
     io.out(io.colors.yellow(`! ${wrap(visibleText(text), io.columns - 2).join('\n  ')}`));
   const failed = [...new Set(failuresOfCode(solution).map(({ test }) => test))].sort();
-  if (failed.length > 0) warn(said(io, `This version of your code has failed: ${failed.join(', ')}`));
+  if (failed.length > 0) warn(localize(io, `This version of your code has failed: ${failed.join(', ')}`));
   const graded = [...testsOf(lab), ...(lab.searched ?? [])];
   const open = knownFailures(solution).find(
     ({ test, isSettled }) => !isSettled && !failed.includes(test) && graded.some(({ id }) => id === test),
   );
   if (open !== undefined)
-    warn(said(io, `${open.test} failed with seed ${open.seed} before, and no fix has been confirmed.`));
+    warn(localize(io, `${open.test} failed with seed ${open.seed} before, and no fix has been confirmed.`));
 }

@@ -1,7 +1,7 @@
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { Option, type Command } from 'commander';
 import { UsageError } from '../../terminal/exit.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import {
   collect,
   envOption,
@@ -16,7 +16,7 @@ import {
 import { DEFAULT_SEEDS, parseCountOrRandom } from '../../terminal/seed-option.ts';
 import { nextCommand } from '../../terminal/shell.ts';
 import type { TestRequest } from '../../testing/plan/prepare.ts';
-import { looksOnly, requestOf, type TestFlags } from '../../testing/plan/request.ts';
+import { isSearchOnly, requestOf, type TestFlags } from '../../testing/plan/request.ts';
 
 /** Options that only make sense for one lab. */
 const FOR_ONE = ['patch', 'suite', 'watch', 'step'] as const;
@@ -75,12 +75,14 @@ export function addTest(program: Command, io: Io, settle: (status: number) => vo
   withRaceOptions(command)
     .addOption(envOption())
     .addHelpText('before', () => {
-      const examples = EXAMPLES.map(([words, what]) => `  # ${said(io, what)}\n  ${nextCommand(io, words)}`);
-      return [said(io, 'Examples:'), ...examples, ''].join('\n');
+      const examples = EXAMPLES.map(
+        ([words, what]) => `  # ${localize(io, what)}\n  ${nextCommand(io, words)}`,
+      );
+      return [localize(io, 'Examples:'), ...examples, ''].join('\n');
     })
     .addHelpText(
       'after',
-      `\n${said(io, 'The flags of go test work too: -run, -race, -count, -failfast and -v.')}`,
+      `\n${localize(io, 'The flags of go test work too: -run, -race, -count, -failfast and -v.')}`,
     )
     .action(async (given: readonly string[], flags: TestFlags) =>
       settle(
@@ -169,7 +171,7 @@ async function run(io: Io, given: readonly string[], asked: TestRequest): Promis
   const start = (ids: readonly string[], areSeveral: boolean): Promise<ChildKeeper[]> => {
     if (areSeveral && forOne !== undefined)
       throw new UsageError(`--${forOne} works with only one lab at a time.`);
-    if (looksOnly(options)) return Promise.resolve([]);
+    if (isSearchOnly(options)) return Promise.resolve([]);
     // Reusing children between changes, labs or a step's runs keeps their code optimized.
     const isKept = options.watch || areSeveral || options.step !== undefined;
     // A single test may be a single run, which needs only one child process.
@@ -189,14 +191,14 @@ async function run(io: Io, given: readonly string[], asked: TestRequest): Promis
     const chosen = await chooseCode(labs, names, options, { code, tests: choiceOf(options) });
     await checkReports(chosen[0].options);
     const [[{ isFound = false }], ids] = [chosen, chosen.map(({ lab }) => lab.id)];
-    if (isResumed) io.err(said(io, `Continuing with the lab ${chosen[0].lab.id}.`));
-    if (isFound) io.err(said(io, `Found work on these labs: ${ids.join(', ')}`));
+    if (isResumed) io.err(localize(io, `Continuing with the lab ${chosen[0].lab.id}.`));
+    if (isFound) io.err(localize(io, `Found work on these labs: ${ids.join(', ')}`));
     const areSeveral = Math.max(given.length, ids.length) > 1 || (isFound && forOne === undefined);
     early ??= start(ids, areSeveral);
     if ((options.step ?? options.advance) !== undefined)
       chosen[0] = (await import('./step-option.ts')).withSteps(io, chosen[0]);
-    if (looksOnly(options))
-      return await (await import('./several.ts')).lookAtEach(io, labs, chosen, options.minutes ?? 0);
+    if (isSearchOnly(options))
+      return await (await import('./several.ts')).searchEachLab(io, labs, chosen, options.minutes ?? 0);
     if (areSeveral) return await (await import('./several.ts')).testSeveral(io, labs, chosen, options, early);
     return await (await import('../../testing/test.ts')).test(io, labs, chosen[0], early);
   } finally {

@@ -1,23 +1,23 @@
 import { engine, isMapRace } from '@lockstep/runs';
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { join, parse } from 'node:path';
-import { isInGo, type Chosen } from '../../code/choose-code.ts';
+import { isInGo, type ChosenCode } from '../../code/choose-code.ts';
 import { withRaceVariable } from '../../code/other-language.ts';
-import { showIfOurs } from '../../code/whose.ts';
+import { noteIfReference } from '../../code/reference-notice.ts';
 import { scoringOf } from '../../labs/course-scoring.ts';
 import { inHandoutOrder, readHandout } from '../../labs/handout-order.ts';
 import { BrokenWork, EXIT } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { formatPoints, outOf, renderTable } from '../../terminal/table.ts';
 import { showCauses } from '../../testing/explaining/causes.ts';
 import { showEnd, showTotals } from '../../testing/ending.ts';
 import { recordTested } from '../../testing/steps/record.ts';
 import { explainFirst } from '../../testing/explaining/failures.ts';
-import { keepLooking } from '../../testing/searching/keep-looking.ts';
+import { searchNewSeeds } from '../../testing/searching/search-new-seeds.ts';
 import { prepareSuite, type SuiteRun, type TestRequest } from '../../testing/plan/prepare.ts';
 import { withKnownFailures } from '../../testing/searching/repeat-known.ts';
-import { testOnce, withRaces, type Tested } from '../../testing/results/results.ts';
+import { testOnce, withRaces, type SuiteOutcome } from '../../testing/results/results.ts';
 import { runsOf, type AwaitRuns } from '../../testing/running/run-suite.ts';
 import { LabQueue, runTogether } from '../../testing/plan/run-together.ts';
 import type { SeedRange } from '../../testing/plan/seeds.ts';
@@ -34,7 +34,7 @@ type Step = { readonly suite: SuiteRun; readonly awaitRuns: AwaitRuns } | { read
 export async function testSeveral(
   io: Io,
   labs: readonly LabInfo[],
-  chosen: readonly Chosen<TestRequest>[],
+  chosen: readonly ChosenCode<TestRequest>[],
   options: TestRequest,
   early: Promise<readonly ChildKeeper[]>,
 ): Promise<number> {
@@ -63,7 +63,7 @@ export async function testSeveral(
     const queued = new Map<LabInfo, Step>();
     if (!isLabByLab) for (const lab of together) queued.set(lab, await prepare(lab, enqueue));
     const running = runTogether(queues, keepers);
-    const results: Tested[] = [];
+    const results: SuiteOutcome[] = [];
     let worst: number = EXIT.ok;
     try {
       for (const lab of together) {
@@ -85,10 +85,10 @@ export async function testSeveral(
 }
 
 /** Tries new seeds on each lab in turn, for an equal part of the minutes. */
-export async function lookAtEach(
+export async function searchEachLab(
   io: Io,
   labs: readonly LabInfo[],
-  chosen: readonly Chosen<TestRequest>[],
+  chosen: readonly ChosenCode<TestRequest>[],
   minutes: number,
 ): Promise<number> {
   const together = chosen.map(({ lab }) => lab);
@@ -102,8 +102,8 @@ export async function lookAtEach(
       const own = { ...optionsFor(lab, together, options), ...races };
       try {
         const suite = await prepareSuite(labs, lab, own);
-        worst = worseOf(worst, await keepLooking(io, suite, (minutes * 60_000) / chosen.length, signal));
-        showIfOurs(io, [lab], own);
+        worst = worseOf(worst, await searchNewSeeds(io, suite, (minutes * 60_000) / chosen.length, signal));
+        noteIfReference(io, [lab], own);
       } catch (error) {
         if (!(error instanceof BrokenWork)) throw error;
         await showStep(io, lab, { error }, [], signal);
@@ -119,19 +119,19 @@ export async function lookAtEach(
 async function showLast(
   io: Io,
   labs: ReadonlyMap<LabInfo, TestRequest>,
-  ran: readonly Tested[],
+  ran: readonly SuiteOutcome[],
   range: SeedRange,
   signal: AbortSignal,
-): Promise<readonly Tested[]> {
+): Promise<readonly SuiteOutcome[]> {
   const start = ran.find(({ failures }) => failures.length > 0);
   if (start !== undefined) await explainFirst(io, start, signal);
-  const results: Tested[] = [];
+  const results: SuiteOutcome[] = [];
   for (const tested of ran) results.push(await withRaces(io, tested, signal));
   showAll(io, [...labs.keys()], results);
   for (const tested of results) await recordTested(tested, signal);
   await showEnd(io, results, range, signal, start);
   const ours = [...labs].flatMap(([lab, { impl }]) => (impl === undefined ? lab : []));
-  showIfOurs(io, ours, {});
+  noteIfReference(io, ours, {});
   return results;
 }
 
@@ -144,11 +144,11 @@ async function showStep(
   io: Io,
   lab: LabInfo,
   step: Step,
-  earlier: readonly Tested[],
+  earlier: readonly SuiteOutcome[],
   signal: AbortSignal,
-): Promise<Tested | undefined> {
+): Promise<SuiteOutcome | undefined> {
   if ('error' in step) {
-    if (!signal.aborted) io.err(`lockstep: ${lab.id}: ${said(io, step.error.message)}`);
+    if (!signal.aborted) io.err(`lockstep: ${lab.id}: ${localize(io, step.error.message)}`);
     return undefined;
   }
   const showTypeErrors = startTypeCheck(io, step.suite, signal);
@@ -187,16 +187,16 @@ function fileOf({ id }: LabInfo, file: string): string {
   return join(dir, `${name}-${id}${ext}`);
 }
 
-function showAll(io: Io, labs: readonly LabInfo[], results: readonly Tested[]): void {
+function showAll(io: Io, labs: readonly LabInfo[], results: readonly SuiteOutcome[]): void {
   const columns = [
-    { title: said(io, 'lab') },
-    { title: said(io, 'tests'), align: 'right' as const },
-    { title: said(io, 'points'), align: 'right' as const },
-    { title: said(io, 'first failure') },
+    { title: localize(io, 'lab') },
+    { title: localize(io, 'tests'), align: 'right' as const },
+    { title: localize(io, 'points'), align: 'right' as const },
+    { title: localize(io, 'first failure') },
   ];
   const rows = labs.map((lab) => {
     const tested = results.find(({ suite }) => suite.lab === lab);
-    if (tested === undefined) return [lab.id, said(io, 'not run'), '', ''];
+    if (tested === undefined) return [lab.id, localize(io, 'not run'), '', ''];
     const { tests, points } = tested.report;
     const passed = tests.filter(({ status }) => status === 'pass').length;
     const [first] = inHandoutOrder(
@@ -205,7 +205,7 @@ function showAll(io: Io, labs: readonly LabInfo[], results: readonly Tested[]): 
     );
     return [
       lab.id,
-      tested.isPartial ? said(io, 'stopped early') : outOf(io, passed, tests.length),
+      tested.isPartial ? localize(io, 'stopped early') : outOf(io, passed, tests.length),
       tested.isPartial || points.possible === 0
         ? ''
         : outOf(io, formatPoints(points.earned), formatPoints(points.possible)),

@@ -2,7 +2,7 @@ import { engine } from '@lockstep/runs';
 import { demo } from '../../failures/demo.ts';
 import { findLab } from '../../labs/choose.ts';
 import { EXIT } from '../../terminal/exit.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { DEFAULT_SEEDS } from '../../terminal/seed-option.ts';
 import { ownCommand } from '../../terminal/shell.ts';
 import { requestOf } from '../../testing/plan/request.ts';
@@ -11,7 +11,7 @@ import { test } from '../../testing/test.ts';
 /** Shows a newcomer a passing run and a failing one. The expected failure counts as success. */
 export async function tour(io: Io): Promise<number> {
   const heading = (text: string): void => io.out(`\n${io.colors.bold(text)}\n`);
-  heading(said(io, '1. Testing our key/value store on a network that loses messages'));
+  heading(localize(io, '1. Testing our key/value store on a network that loses messages'));
   const labs = await engine.discoverLabs('kv');
   const options = {
     test: 'kv/A/basic,kv/A/unreliable,kv/A/duplicates',
@@ -26,17 +26,17 @@ export async function tour(io: Io): Promise<number> {
     Promise.resolve([]),
   );
   if (tested !== EXIT.ok) return tested;
-  heading(said(io, '2. With one small bug, it fails'));
+  heading(localize(io, '2. With one small bug, it fails'));
   const shown = await demo(io, 'done-twice');
   if (shown !== EXIT.ok) return shown;
-  heading(said(io, '3. Your turn'));
-  io.out(said(io, 'In your first evening, you build a small store and fix this bug. You need no paper.'));
+  heading(localize(io, '3. Your turn'));
+  io.out(localize(io, 'In your first evening, you build a small store and fix this bug. You need no paper.'));
   const choices = [
-    [said(io, 'Start in your own editor:'), 'new kv'],
-    [said(io, 'Or in your browser:'), 'site'],
-    [said(io, 'If you came for Raft:'), 'new raft'],
-    [said(io, "Test your Go solution of MIT's lab:"), 'test raft --impl ~/6.5840'],
-    [said(io, 'See how to grade a class:'), 'grade --help'],
+    [localize(io, 'Start in your own editor:'), 'new kv'],
+    [localize(io, 'Or in your browser:'), 'site'],
+    [localize(io, 'If you came for Raft:'), 'new raft'],
+    [localize(io, "Test your Go solution of MIT's lab:"), 'test raft --impl ~/6.5840'],
+    [localize(io, 'See how to grade a class:'), 'grade --help'],
   ];
   for (const [what, command] of choices)
     io.out(`  ${what}\n    ${io.colors.bold(`${ownCommand()} ${command}${io.languageOption ?? ''}`)}`);

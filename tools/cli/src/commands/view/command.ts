@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { forceOption, referenceOption, trustOption, whatIfOption } from '../../terminal/options.ts';
 import type { ViewOptions } from './view.ts';
 
 /** Adds `lockstep view`. */
 export function addView(program: Command, io: Io, settle: (status: number) => void): void {
-  const closing = said(
+  const closing = localize(
     io,
     "If you pass a test id such as raft/C/figure-8, the page shows that test's run for the given --seed,\n" +
       'even if it passes. With --serve, you can drop or delay a message, crash a node or fire a timer early,\n' +

@@ -9,8 +9,8 @@ import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { readFailure } from '../../code/failure-source.ts';
 import { findFailure } from '../../code/output-folder.ts';
-import { hasKeptCode } from '../../code/recorded-code.ts';
-import { showWhose } from '../../code/whose.ts';
+import { hasSavedCode } from '../../code/recorded-code.ts';
+import { noteIfLoadedReference } from '../../code/reference-notice.ts';
 import { commandFor } from '../../failures/failure-view.ts';
 import {
   compareWithRecord,
@@ -25,14 +25,14 @@ import { showPass } from '../../failures/show-pass.ts';
 import { runOfArguments, withChanges } from '../../failures/typed-run.ts';
 import { viewFor } from '../../failures/view-for.ts';
 import type { RunChoice, WantedRun } from '../../failures/wanted-run.ts';
-import { writeApart } from '../../failures/write-failures.ts';
+import { writeUntrackedFailure } from '../../failures/write-failures.ts';
 import { inLanguage } from '../../language/page-language.ts';
 import { openInBrowser } from '../../system/open.ts';
 import { writeOutput } from '../../system/write-output.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
-import { whileSaying } from '../../terminal/progress.ts';
+import { localize, type Io } from '../../terminal/io.ts';
+import { withStatusMessage } from '../../terminal/progress.ts';
 import { shortPath } from '../../terminal/shell.ts';
 
 /** The options of `lockstep view`. */
@@ -77,7 +77,9 @@ async function viewFile(io: Io, file: string, choice: RunChoice, output: Output)
     await compareWithRecord(io, failure, opened);
     return viewRun(io, opened, await choiceOfRun(failure, opened, choice), output);
   }
-  io.out(io.colors.yellow(said(io, "The page shows the stored record, because its run can't be repeated.")));
+  io.out(
+    io.colors.yellow(localize(io, "The page shows the stored record, because its run can't be repeated.")),
+  );
   if (opened.other !== undefined) showOtherRun(io, opened.other, commandFor(io, 'view', file, choice));
   const stored = viewOfFailure(failure, [
     { name: 'Replay it', command: commandFor(io, 'replay', file, choice) },
@@ -91,7 +93,7 @@ async function choiceOfRun(failure: Failure, { wanted, row }: NewRun, choice: Ru
   const { context, file } = wanted;
   // The kept code gives the same run even after the user's next edit.
   const isStoredRun = runId({ ...context, traceHash: row.traceHash }) === runId(failure);
-  if (isStoredRun && (await hasKeptCode(failure, file))) return { recorded: true };
+  if (isStoredRun && (await hasSavedCode(failure, file))) return { recorded: true };
   return isUnrepeatable(failure, { wanted, row }) ? { ...choice, rerun: true } : choice;
 }
 
@@ -100,7 +102,7 @@ function record(
   { asked }: WantedRun,
   run: (signal: AbortSignal) => Promise<Row | undefined>,
 ): Promise<Row | undefined> {
-  return interruptible((signal) => whileSaying(io, `recording ${asked.test}`, run(signal)));
+  return interruptible((signal) => withStatusMessage(io, `recording ${asked.test}`, run(signal)));
 }
 
 async function viewRun(
@@ -113,7 +115,7 @@ async function viewRun(
   if (isServed) return interruptible((signal) => serve(io, wanted, shown, choice, signal));
   if (shown.failure === undefined) showPass(io, wanted.loaded.lab, row, 'passes.');
   const status = await write(io, wanted.file, shown, out);
-  showWhose(io, wanted);
+  noteIfLoadedReference(io, wanted);
   return status;
 }
 
@@ -123,9 +125,9 @@ async function write(io: Io, file: string, shown: RunView, out: string | undefin
   const page = await renderRunPage(shown);
   if (out !== undefined) writeOutput(out, page);
   const path = out === undefined ? writeBeside(beside, page) : resolve(out);
-  io.out(said(io, `Wrote the page to ${shortPath(path)}`));
+  io.out(localize(io, `Wrote the page to ${shortPath(path)}`));
   if (out === undefined && !(await openInBrowser(path)))
-    io.out(said(io, "Couldn't start a browser. Open the page yourself."));
+    io.out(localize(io, "Couldn't start a browser. Open the page yourself."));
   return EXIT.ok;
 }
 
@@ -169,11 +171,11 @@ async function serve(
       const { wanted: changed, row } = await again(changes);
       const failure = makeFailure(row, changed.context);
       if (failure === undefined) throw new Error('This run passes, so there is no failure to save.');
-      writeApart(changed.file, failure, changed.loaded);
+      writeUntrackedFailure(changed.file, failure, changed.loaded);
       return { file: changed.file, command: commandFor(io, 'replay', changed.file, { recorded: true }) };
     },
   });
-  io.out(said(io, `Serving the page on this machine until Ctrl-C: ${url}`));
+  io.out(localize(io, `Serving the page on this machine until Ctrl-C: ${url}`));
   await openInBrowser(url);
   await new Promise<void>((end) => signal.addEventListener('abort', () => end(), { once: true }));
   server.closeAllConnections();

@@ -4,7 +4,7 @@ import { withQueueErrors, describeSandbox, refuseWildcardCache } from '../../gra
 import { usableLabs } from '../../labs/choose.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { withPassword, type QueueOptions } from '../../terminal/queue-options.ts';
 import { count } from '../../terminal/table.ts';
@@ -22,7 +22,7 @@ export async function worker(io: Io, options: WorkerOptions): Promise<number> {
   const url = withPassword(queue, options);
   const { work } = await import('@lockstep/queue');
   const labs = await usableLabs();
-  const say = (sentence: string): void => io.err(`lockstep: ${visibleText(said(io, sentence))}`);
+  const say = (sentence: string): void => io.err(`lockstep: ${visibleText(localize(io, sentence))}`);
   for (const line of describeSandbox()) say(line);
   await interruptible((signal) =>
     withQueueErrors(() =>
@@ -37,7 +37,7 @@ export async function worker(io: Io, options: WorkerOptions): Promise<number> {
             `waiting for work, up to ${count(jobs, 'job')} at a time; Ctrl-C returns unfinished jobs to the queue`,
           ),
         onDone: (runs, wallMs) =>
-          io.err(said(io, `${count(runs, 'run')} in ${(wallMs / 1000).toFixed(1)} s`)),
+          io.err(localize(io, `${count(runs, 'run')} in ${(wallMs / 1000).toFixed(1)} s`)),
       }),
     ),
   );

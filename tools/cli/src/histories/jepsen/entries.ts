@@ -1,4 +1,4 @@
-import { HISTORY_LIMITS, pastLimit } from '@lockstep/linearizability';
+import { HISTORY_LIMITS, limitMessage } from '@lockstep/linearizability';
 import { shapeOfJson } from '@lockstep/test-harness/text';
 // The package's index has only the parser for whole strings, which reports neither lines nor unclosed brackets.
 import { EDNListParser } from 'edn-data/dist/parse.js';
@@ -48,7 +48,10 @@ export function entriesOf(text: string, syntax: Syntax): Entry[] {
     throw new UnusableEntry('line 1', "this is Jepsen's log; check the history.edn in the same folder");
   const lines = text.split(/\r\n|\r|\n/, JEPSEN_LIMITS.lines + 1);
   if (lines.length > JEPSEN_LIMITS.lines)
-    throw new UnusableEntry(`line ${lines.length}`, pastLimit('the file has', JEPSEN_LIMITS.lines, 'lines'));
+    throw new UnusableEntry(
+      `line ${lines.length}`,
+      limitMessage('the file has', JEPSEN_LIMITS.lines, 'lines'),
+    );
   if (syntax === 'edn') return ednEntries(withoutBrackets(lines));
   const isArray =
     lines
@@ -69,7 +72,7 @@ function arrayEntries(text: string): Entry[] {
   return items.map((item, i) => entryOf(item, `entry ${i + 1}`));
 }
 
-const TOO_DEEP = pastLimit('a value is nested', HISTORY_LIMITS.depth, 'levels deep');
+const TOO_DEEP = limitMessage('a value is nested', HISTORY_LIMITS.depth, 'levels deep');
 
 /** @param around how many brackets are open where an entry's value begins. */
 function parseJson(text: string, place: string, around: number): unknown {
@@ -122,7 +125,7 @@ class ClojureParser extends EDNListParser {
     // The entry's map is open too.
     if (this.stack.length > HISTORY_LIMITS.depth + 1) throw new EdnLimit(TOO_DEEP);
     if (this.state.length > JEPSEN_LIMITS.wordCharacters)
-      throw new EdnLimit(pastLimit('a word has', JEPSEN_LIMITS.wordCharacters, 'characters'));
+      throw new EdnLimit(limitMessage('a word has', JEPSEN_LIMITS.wordCharacters, 'characters'));
   }
 
   override match(): void {

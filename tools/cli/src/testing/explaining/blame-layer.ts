@@ -1,6 +1,6 @@
 /* A pass on another layer proves nothing, because that layer changes all the timing. So we examine the layer itself. */
 import { writeWhole } from '@lockstep/files';
-import { engine, jobBase, recordFailures, runMany, testsOf, type Loaded } from '@lockstep/runs';
+import { engine, jobBase, recordFailures, runMany, testsOf, type LoadedImplementation } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { BROKEN_LOG, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
@@ -11,9 +11,9 @@ import { outputFolder } from '../../code/output-folder.ts';
 import { replayCommand } from '../../failures/failure-view.ts';
 import { writeFailures } from '../../failures/write-failures.ts';
 import { usableLabs } from '../../labs/choose.ts';
-import { said, type Io } from '../../terminal/io.ts';
-import { whileSaying } from '../../terminal/progress.ts';
-import { LOOK_MINUTES } from '../../terminal/seed-option.ts';
+import { localize, type Io } from '../../terminal/io.ts';
+import { withStatusMessage } from '../../terminal/progress.ts';
+import { SEARCH_MINUTES } from '../../terminal/seed-option.ts';
 import { nextCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 import type { SuiteRun } from '../plan/prepare.ts';
 
@@ -32,24 +32,30 @@ export async function blameLayer(
       io.out(`\n${wrap(text, io.columns).join('\n')}\n  ${io.colors.bold(command)}`);
     if (verdict.explanation?.property === BROKEN_LOG) {
       show(
-        said(
+        localize(
           io,
           `The bug is in a lower layer: your ${lab.id} broke its contract in this run. Test it on its own:`,
         ),
-        nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} --minutes ${LOOK_MINUTES}`),
+        nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} --minutes ${SEARCH_MINUTES}`),
       );
       continue;
     }
     // A layer can't run without the layers below it.
     if (lab.layers.length > 0) continue;
-    const layer: Loaded = { lab, bundle, source: { kind: 'folder', path }, layers: {}, suites: [] };
+    const layer: LoadedImplementation = {
+      lab,
+      bundle,
+      source: { kind: 'folder', path },
+      layers: {},
+      suites: [],
+    };
     const known = (): KnownFailure | undefined => failuresOfCode(layer).find((one) => mayHarm(one.verdict));
     if (known() === undefined)
-      await whileSaying(io, 'testing the lower layer', testLayer(io, layer, options.jobs, signal));
+      await withStatusMessage(io, 'testing the lower layer', testLayer(io, layer, options.jobs, signal));
     const own = known();
     if (own !== undefined)
       show(
-        said(
+        localize(
           io,
           `The bug may be in a lower layer: your ${lab.id} fails its own test ${own.test}. To see that failure:`,
         ),
@@ -70,7 +76,12 @@ function mayHarm({
 }
 
 /** Runs a layer's tests with one seed, and saves the first failure. A version that has passed isn't tested again. */
-async function testLayer(io: Io, layer: Loaded, parallel: number, signal: AbortSignal): Promise<void> {
+async function testLayer(
+  io: Io,
+  layer: LoadedImplementation,
+  parallel: number,
+  signal: AbortSignal,
+): Promise<void> {
   const passed = resolve(outputFolder(layer), 'passed', layer.bundle.hash);
   if (existsSync(passed)) return;
   const [tests, found] = [testsOf(layer.lab), new AbortController()];

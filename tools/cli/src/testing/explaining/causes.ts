@@ -1,7 +1,7 @@
 import { describeFailure, textShape, wrap } from '@lockstep/test-harness/trace';
 import { replayCommand } from '../../failures/failure-view.ts';
 import type { WrittenFailure } from '../../failures/write-failures.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 
 /** The list's height, unless the names alone need more. */
 const ROWS = 13;
@@ -24,7 +24,7 @@ export function showCauses(io: Io, failures: readonly WrittenFailure[], isExplai
   const causes = groupByCause(failures);
   if (causes.length <= Number(isExplained)) return;
   io.out('');
-  io.out(io.colors.bold(said(io, 'What went wrong:')));
+  io.out(io.colors.bold(localize(io, 'What went wrong:')));
   const titles = causes.map((cause) => wrap(titleOf(io, cause), io.columns - INDENT.length));
   let room = ROWS - titles.flat().length;
   for (const [i, { first }] of causes.entries()) {
@@ -51,13 +51,13 @@ function groupByCause(failures: readonly WrittenFailure[]): Cause[] {
 }
 
 function titleOf(io: Io, { first: { failure }, others }: Cause): string {
-  const { name } = describeFailure(failure, (text) => said(io, text));
+  const { name } = describeFailure(failure, (text) => localize(io, text));
   const { id } = failure.test;
-  return `${name}  ${others === 0 ? `(${id})` : said(io, `(${id} and ${others} more)`)}`;
+  return `${name}  ${others === 0 ? `(${id})` : localize(io, `(${id} and ${others} more)`)}`;
 }
 
 function detailsOf(io: Io, { failure, file }: WrittenFailure): string[] {
-  const { summary } = describeFailure(failure, (text) => said(io, text));
+  const { summary } = describeFailure(failure, (text) => localize(io, text));
   return [
     ...wrap(summary, io.columns - INDENT.length),
     ...(file === undefined ? [] : [replayCommand(io, file)]),

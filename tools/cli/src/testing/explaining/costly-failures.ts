@@ -2,7 +2,7 @@ import { deductionsInCourse, failedAspect, triggersCeiling } from '@lockstep/run
 import type { Row } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/trace';
 import { scoringOf } from '../../labs/course-scoring.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import type { SuiteRun } from '../plan/prepare.ts';
 
 /** A failing run that takes this long is usually a storm, which the other seeds would only repeat. */
@@ -47,5 +47,5 @@ export function showCostlyFailures(io: Io, suite: SuiteRun, rows: readonly Row[]
   const text =
     `A failing run took long, so we skipped the other seeds of ${skipped.join(', ')}. ` +
     `To run them, add --seeds ${seeds}.`;
-  io.out(`\n${wrap(said(io, text), io.columns).join('\n')}`);
+  io.out(`\n${wrap(localize(io, text), io.columns).join('\n')}`);
 }

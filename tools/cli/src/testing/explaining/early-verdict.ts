@@ -1,5 +1,5 @@
 import type { Row } from '@lockstep/test-harness/runner';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { earlyReport } from './last-failures.ts';
 
@@ -29,7 +29,7 @@ export function whileRecording<T>(
   what: string,
   record: (onVerdict: (row: Row) => void) => Promise<T>,
 ): Promise<T> {
-  const progress = new Progress(io, said(io, what));
+  const progress = new Progress(io, localize(io, what));
   let timer: NodeJS.Timeout | undefined;
   return record((row) => (timer = announceSoon(io, progress, row))).finally(() => {
     clearTimeout(timer);

@@ -2,7 +2,7 @@ import { keyOf, type RunRequest } from '@lockstep/runs';
 import type { Row, TestInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { describeFailure, wrap } from '@lockstep/test-harness/trace';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { isNotImplemented, shortestFailures } from '../report/pick-failure.ts';
 
 /** Remembers failed runs from one save to the next. A run that wasn't repeated keeps its old result. */
@@ -37,8 +37,8 @@ export class LastFailures {
 export function earlyReport(io: Io, row: Row, command?: string): string[] {
   const { test, seed, verdict } = row;
   if (verdict.status === 'pass' || isNotImplemented(row)) return [];
-  const { name, summary } = describeFailure({ verdict, seed }, (text) => said(io, text));
-  const title = `✗ ${said(io, `${test}, seed ${visibleText(seed)}: `)}${name}`;
+  const { name, summary } = describeFailure({ verdict, seed }, (text) => localize(io, text));
+  const title = `✗ ${localize(io, `${test}, seed ${visibleText(seed)}: `)}${name}`;
   // A list of goroutines begins with a heading, not with a place.
   const text = `${summary} ${verdict.stack?.match(/^.*:\d.*/)?.[0] ?? ''}`;
   return [

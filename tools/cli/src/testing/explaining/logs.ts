@@ -2,7 +2,7 @@ import { engine, jobBase, keyOf, runMany } from '@lockstep/runs';
 import { ChildKeeper, type Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { showLogs } from '../../failures/events.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import type { SuiteRun } from '../plan/prepare.ts';
 
 /** Prints what the code logs in one run of each test. Only a recorded run keeps its lines, so these run again. */
@@ -26,10 +26,10 @@ export async function showAllLogs(
       keepers: isOwn ? [] : [keeper],
     });
     for (const row of recorded.rows.filter(({ trace }) => trace?.some(({ kind }) => kind === 'log'))) {
-      io.out(io.colors.bold(`=== ${said(io, `${id}, seed ${visibleText(seed)}: `)}`.trimEnd()));
+      io.out(io.colors.bold(`=== ${localize(io, `${id}, seed ${visibleText(seed)}: `)}`.trimEnd()));
       showLogs(io, row);
       isSilent = false;
     }
   }
-  if (isSilent && !signal.aborted) io.out(said(io, 'The code printed nothing.'));
+  if (isSilent && !signal.aborted) io.out(localize(io, 'The code printed nothing.'));
 }

@@ -1,21 +1,21 @@
 import { unexecutedLines, type Bundle, type LineRange, type Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 
 /** Prints, for each file, the lines that none of these runs executed. */
 export function showUnexecuted(io: Io, bundle: Bundle, rows: readonly Row[]): void {
   const lines = unexecutedLines(bundle, new Set(rows.flatMap(({ places = [] }) => places)));
   io.out('');
   if (lines.length === 0) {
-    io.out(said(io, 'Every line of the implementation was executed.'));
+    io.out(localize(io, 'Every line of the implementation was executed.'));
     return;
   }
-  io.out(said(io, 'Lines that no run executed:'));
+  io.out(localize(io, 'Lines that no run executed:'));
   for (const text of listLines(lines, io.columns)) io.out(text);
   if (rows.some(({ places }) => places === undefined))
-    io.out(said(io, "  Runs that hung or killed their process aren't included."));
+    io.out(localize(io, "  Runs that hung or killed their process aren't included."));
   if (lines.some(({ isBegun }) => isBegun))
-    io.out(said(io, '  * only the start of the line ran, such as its condition'));
+    io.out(localize(io, '  * only the start of the line ran, such as its condition'));
 }
 
 /** Formats each file's line ranges, wrapped to the terminal's width. */

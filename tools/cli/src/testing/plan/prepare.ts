@@ -1,9 +1,9 @@
-import { homeSeed, jobBase, type Loaded, type RunRequest } from '@lockstep/runs';
+import { localSeed, jobBase, type LoadedImplementation, type RunRequest } from '@lockstep/runs';
 import type { ChildKeeper, CoursePackage, LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
 import { loadImplementation, type ImplementationOptions } from '../../code/load.ts';
 import { loadOwnTests } from '../../code/own-tests.ts';
-import { unlessAround } from '../../code/own-work.ts';
+import { implUnlessDefault } from '../../code/own-work.ts';
 import type { WrittenFailure } from '../../failures/write-failures.ts';
 import { commandName } from '../../labs/assignments.ts';
 import { chooseTests, labFor, testIds, type TestChoice } from '../../labs/choose.ts';
@@ -35,7 +35,7 @@ export interface TestRequest extends ImplementationOptions, SeedOptions, ReportF
   readonly range: SeedRange;
   readonly announce: (sentence: string) => void;
   /** Called with the failure that the output has just described, for a watch's keys. */
-  readonly onFailure?: (written: WrittenFailure, loaded: Loaded) => void;
+  readonly onFailure?: (written: WrittenFailure, loaded: LoadedImplementation) => void;
   /** Called with the step that the output has just sent the learner to, for a watch's keys. */
   readonly onAdvice?: (step: string) => void;
   /** How long to try new seeds. With 0, no fix is checked either. */
@@ -56,12 +56,12 @@ export interface TestRequest extends ImplementationOptions, SeedOptions, ReportF
 export interface SuiteRun extends LabRuns {
   readonly lab: LabInfo;
   readonly options: TestRequest;
-  readonly loaded: Loaded;
+  readonly loaded: LoadedImplementation;
   readonly tests: readonly TestInfo[];
   readonly range: SeedRange;
   readonly seeds: readonly string[];
   /** The tests in the work folder, which aren't among `requests`. */
-  readonly own: { readonly loaded: Loaded; readonly requests: readonly RunRequest[] };
+  readonly own: { readonly loaded: LoadedImplementation; readonly requests: readonly RunRequest[] };
   /** Children that are already started: those for further runs, and one for recordings. */
   readonly keepers?: readonly ChildKeeper[];
   readonly recorder?: ChildKeeper | undefined;
@@ -69,7 +69,7 @@ export interface SuiteRun extends LabRuns {
 
 /** Lists the seeds of a range. */
 export function seedsOf({ count, first }: SeedRange): string[] {
-  return Array.from({ length: count }, (_, i) => homeSeed(first - 1 + i));
+  return Array.from({ length: count }, (_, i) => localSeed(first - 1 + i));
 }
 
 /** Returns the tests that the options select. */
@@ -154,7 +154,7 @@ export function replayOfRun(
 }
 
 /** Returns the command that tries new seeds on the same code. Without `tests`, it keeps the user's choice. */
-export function lookCommand(
+export function seedSearchCommand(
   io: Io,
   { lab, options }: Pick<SuiteRun, 'lab' | 'options'>,
   tests?: string,
@@ -178,7 +178,7 @@ function wordsFor(
   first: Readonly<Record<string, string | undefined>>,
 ): string[] {
   const { impl, patch, with: layers, suite, env, reference } = options;
-  const given = { ...first, impl: unlessAround(lab, impl), patch, with: layers, suite, env };
+  const given = { ...first, impl: implUnlessDefault(lab, impl), patch, with: layers, suite, env };
   const words = Object.entries(given).flatMap(([name, values = []]) =>
     [values].flat().map((value) => `--${name} ${shellWord(value)}`),
   );
@@ -191,6 +191,6 @@ export function isOwnRun({ own }: SuiteRun, { test }: Pick<RunRequest, 'test'>):
 }
 
 /** Returns the code together with the suite files that a test needs. */
-export function codeOfTest(suite: SuiteRun, test: string): Loaded {
+export function codeOfTest(suite: SuiteRun, test: string): LoadedImplementation {
   return isOwnRun(suite, { test }) ? suite.own.loaded : suite.loaded;
 }

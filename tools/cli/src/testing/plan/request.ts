@@ -1,5 +1,5 @@
 import { UsageError } from '../../terminal/exit.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { RANDOM } from '../../terminal/seed-option.ts';
 import type { TestRequest } from './prepare.ts';
@@ -11,7 +11,7 @@ export type TestFlags = Partial<TestRequest> & SeedOptions;
 const FOR_FIXED_SEEDS = ['seed', 'seeds', 'json', 'junit', 'logs', 'reached'];
 
 /** True if only new seeds are tried. */
-export function looksOnly({ minutes = 0, watch }: TestFlags): boolean {
+export function isSearchOnly({ minutes = 0, watch }: TestFlags): boolean {
   return minutes > 0 && watch !== true;
 }
 
@@ -22,7 +22,7 @@ export function requestOf(
   isTyped = (_flag: string): boolean => false,
 ): TestRequest {
   const other = FOR_FIXED_SEEDS.find(isTyped);
-  if (looksOnly(flags) && other !== undefined)
+  if (isSearchOnly(flags) && other !== undefined)
     throw new UsageError(
       `--minutes picks its own seeds and gives no points, so you can't combine it with --${other}.`,
     );
@@ -33,6 +33,6 @@ export function requestOf(
     throw new UsageError(`--advance chooses the tests, so you can't combine it with --${choice}.`);
   const { jobs = defaultJobs(), bail = false, watch = false, seeds, firstSeed } = flags;
   const namesSeeds = ![seeds, firstSeed].includes(RANDOM) && ['seed', 'seeds', 'firstSeed'].some(isTyped);
-  const announce = (sentence: string): void => io.err(said(io, sentence));
+  const announce = (sentence: string): void => io.err(localize(io, sentence));
   return { ...flags, jobs, bail, watch, namesSeeds, range: chooseSeeds(flags), announce, io };
 }

@@ -17,7 +17,7 @@ export interface SeedRange {
 }
 
 /** Random seeds are larger than those that people pick by hand, but still valid for `--first-seed`. */
-const [LEAST_DRAWN, MOST_DRAWN] = [100_000, 9_000_000];
+const [MIN_DRAWN, MAX_DRAWN] = [100_000, 9_000_000];
 
 /** Converts the options to a range of seeds, and picks a random first seed if requested. */
 export function chooseSeeds({ seeds, firstSeed }: SeedOptions): SeedRange {
@@ -27,7 +27,7 @@ export function chooseSeeds({ seeds, firstSeed }: SeedOptions): SeedRange {
     );
   const isDrawn = seeds === RANDOM || firstSeed === RANDOM;
   const count = seeds === RANDOM ? DEFAULT_SEEDS : seeds;
-  return { count, first: isDrawn ? randomInt(LEAST_DRAWN, MOST_DRAWN) : Number(firstSeed), isDrawn };
+  return { count, first: isDrawn ? randomInt(MIN_DRAWN, MAX_DRAWN) : Number(firstSeed), isDrawn };
 }
 
 /** Returns a line with the options that repeat these seeds. */

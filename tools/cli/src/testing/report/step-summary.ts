@@ -1,22 +1,22 @@
 import { describeFailure, wrap, type Failure } from '@lockstep/test-harness/trace';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import type { TestReport } from './suite-report.ts';
 import { keepsAllPoints, notesOnPoints } from './suite-table.ts';
 
 /** Sums up a failing step in place of the table. The report's first sentence may have left the screen by now. */
 export function showStepSummary(io: Io, failure: Failure, results: readonly TestReport[]): void {
   const nameOf = ({ id, status, passed, runs }: TestReport): string => {
-    if (status === 'void') return said(io, `${id} (void)`);
-    return passed === 0 ? id : said(io, `${id} (passes ${passed} of ${runs.length} seeds)`);
+    if (status === 'void') return localize(io, `${id} (void)`);
+    return passed === 0 ? id : localize(io, `${id} (passes ${passed} of ${runs.length} seeds)`);
   };
   const open = results.filter(({ status }) => status === 'fail' || status === 'void');
   const shown = open.find(({ id }) => id === failure.test.id);
   const others = open.filter((one) => one !== shown).map(nameOf);
-  const { summary } = describeFailure(failure, (text) => said(io, text));
+  const { summary } = describeFailure(failure, (text) => localize(io, text));
   for (const line of wrap(`${shown ? nameOf(shown) : failure.test.id}: ${summary}`, io.columns))
     io.out(io.colors.red(line));
   if (others.length > 0)
-    io.out(wrap(said(io, `Not passed either: ${others.join(', ')}`), io.columns).join('\n'));
+    io.out(wrap(localize(io, `Not passed either: ${others.join(', ')}`), io.columns).join('\n'));
   for (const note of notesOnPoints(io, open.filter(keepsAllPoints)))
     io.out(wrap(note, io.columns).join('\n'));
 }

@@ -17,7 +17,7 @@ import {
   raceCheckSchema,
   sum,
   type Deduction,
-  type Loaded,
+  type LoadedImplementation,
   type RaceCheck,
 } from '@lockstep/runs';
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
@@ -120,7 +120,7 @@ export type TestReport = z.infer<typeof testReport>;
 
 /** Builds a report from the rows of a suite's runs. Points follow the settings of the course. */
 export function makeReport(
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   tests: readonly TestInfo[],
   seeds: readonly string[],
   rows: readonly Row[],

@@ -1,8 +1,15 @@
 import { roundPoints } from '@lockstep/runs';
 import type { CourseTest, LabInfo, Row } from '@lockstep/test-harness/runner';
-import { displayWidth, headline, unbegunIn, visibleText, worded, wrap } from '@lockstep/test-harness/trace';
+import {
+  displayWidth,
+  headline,
+  unstartedWorkIn,
+  visibleText,
+  withPhrase,
+  wrap,
+} from '@lockstep/test-harness/trace';
 import { stripVTControlCharacters } from 'node:util';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { count, formatPoints, outOf, renderTable, type Column } from '../../terminal/table.ts';
 import { earnedBy, type SuiteReport, type TestReport } from './suite-report.ts';
 
@@ -42,7 +49,7 @@ export function showSuite(
     named = [],
   }: { isFolded?: boolean; isNamed?: boolean; named?: readonly CourseTest[] } = {},
 ): void {
-  const heads = ['test', 'seeds', 'points', 'result'].map((title) => said(io, title));
+  const heads = ['test', 'seeds', 'points', 'result'].map((title) => localize(io, title));
   const lines = lab.parts.flatMap((part) =>
     linesOf(
       io,
@@ -102,7 +109,7 @@ export function describeUnexplained(io: Io, tests: readonly TestReport[]): strin
 
 function remarksOnVoidRuns(io: Io, tests: readonly TestReport[]): string[] {
   const explanation = tests.some(({ status }) => status === 'void') ? [VOID] : [];
-  return [...explanation, ...tests.flatMap(noteOnVoidRun)].map((text) => said(io, text));
+  return [...explanation, ...tests.flatMap(noteOnVoidRun)].map((text) => localize(io, text));
 }
 
 /** A row of the table. A test's result comes later, because it depends on the room that the other cells leave. */
@@ -119,11 +126,11 @@ function linesOf(
   isFolded: boolean,
   isNamed: boolean,
 ): Line[] {
-  const head = io.colors.bold(said(io, `Part ${part.id}: ${part.title}`));
+  const head = io.colors.bold(localize(io, `Part ${part.id}: ${part.title}`));
   const failed = tests.filter(({ status }) => status === 'fail');
   // Some tests of a part pass without its work, and a few fail in ways that don't show what is missing.
   if (!isNamed && 2 * failed.filter((test) => unbegunOf(test) !== undefined).length > tests.length) {
-    const result = `${mark(io, 'fail')} ${said(io, 'missing behavior')}`;
+    const result = `${mark(io, 'fail')} ${localize(io, 'missing behavior')}`;
     return [{ cells: [head, '', pointsOf(io, tests)], result }];
   }
   const passed = isFolded ? tests.filter((test) => test.status === 'pass' && !avoidedIn(io, part, test)) : [];
@@ -148,7 +155,7 @@ function linesOf(
   const isWhole = folds[0]?.folded.length === tests.length;
   const sums = folds.map(({ folded, name, result }): Line => ({
     cells: [isWhole ? head : `  ${name}`, '', pointsOf(io, folded)],
-    result: `${isWhole ? `${name} ` : ''}${said(io, result)}`,
+    result: `${isWhole ? `${name} ` : ''}${localize(io, result)}`,
   }));
   if (isWhole || listed.length + sums.length === 0) return sums;
   return [
@@ -175,7 +182,7 @@ function avoidedIn(
   const { avoidable = [] } = part.tests.find((test) => test.id === id) ?? {};
   const name = avoidable.find((one) => !runs.some(({ reached }) => reached.includes(one)));
   if (status !== 'pass' || name === undefined) return undefined;
-  return said(io, `never reached "${name}"; this costs no points`);
+  return localize(io, `never reached "${name}"; this costs no points`);
 }
 
 function pointsOf(io: Io, tests: readonly TestReport[]): string {
@@ -199,7 +206,7 @@ export function keepsAllPoints(test: TestReport): boolean {
 /** A failure with all its points looks like a mistake in the table, so the reason comes right below its row. */
 function whyAllPoints(io: Io, { test }: Line): string[] {
   if (test?.note === undefined || !keepsAllPoints(test)) return [];
-  return wrap(said(io, test.note), io.columns - BELOW.length).map((line) => BELOW + line);
+  return wrap(localize(io, test.note), io.columns - BELOW.length).map((line) => BELOW + line);
 }
 
 function noteOnVoidRun({ id, status, runs, missing }: TestReport): string[] {
@@ -216,7 +223,7 @@ export function notesOnPoints(io: Io, tests: readonly TestReport[]): string[] {
   const failed = tests.filter(({ status }) => status !== 'pass');
   return [...new Set(failed.flatMap(({ note }) => note ?? []))].map((note) => {
     const ids = failed.flatMap((test) => (test.note === note ? test.id : []));
-    return `${ids.join(', ')}: ${said(io, note)}`;
+    return `${ids.join(', ')}: ${localize(io, note)}`;
   });
 }
 
@@ -231,12 +238,12 @@ function mark({ colors, ascii }: Io, status: TestReport['status']): string {
 }
 
 function resultOf(io: Io, test: TestReport, failing: readonly Row[]): string {
-  if (test.status === 'void') return said(io, `void: never reached "${test.missing.join('", "')}"`);
-  if (test.status === 'not-run') return said(io, 'not run to the end');
+  if (test.status === 'void') return localize(io, `void: never reached "${test.missing.join('", "')}"`);
+  if (test.status === 'not-run') return localize(io, 'not run to the end');
   const verdict = verdictOf(test);
   if (verdict === undefined) return boundsOf(io, test);
   const saved = failing.find((row) => row.test === test.id)?.verdict;
-  return unwrittenIn(io, test) ?? said(io, headline(saved?.status === 'fail' ? saved : verdict));
+  return unwrittenIn(io, test) ?? localize(io, headline(saved?.status === 'fail' ? saved : verdict));
 }
 
 /** Returns a test's first failing verdict. */
@@ -248,13 +255,13 @@ function verdictOf({ runs }: TestReport): Failed | undefined {
 /** Returns what a test's runs say about work that isn't begun. */
 function unbegunOf({ runs }: TestReport): Failed['explanation'] {
   for (const { verdict } of runs)
-    if (verdict.status === 'fail' && unbegunIn(verdict)) return verdict.explanation;
+    if (verdict.status === 'fail' && unstartedWorkIn(verdict)) return verdict.explanation;
   return undefined;
 }
 
 /** Only a `NotImplemented` error proves that code isn't written. */
 function lackIn(io: Io, test: TestReport): string {
-  return unbegunOf(test) === undefined ? said(io, 'not implemented') : said(io, 'missing behavior');
+  return unbegunOf(test) === undefined ? localize(io, 'not implemented') : localize(io, 'missing behavior');
 }
 
 /** Says what is missing, if the test failed with a `NotImplemented` error or for lack of some work. */
@@ -262,11 +269,11 @@ function unwrittenIn(io: Io, test: TestReport): string | undefined {
   const verdict = test.status === 'fail' ? verdictOf(test) : undefined;
   const unbegun = unbegunOf(test);
   if (unbegun !== undefined) {
-    const message = said(io, worded(unbegun.message, unbegun.phrase));
-    return said(io, `missing behavior: ${visibleText(message)}`);
+    const message = localize(io, withPhrase(unbegun.message, unbegun.phrase));
+    return localize(io, `missing behavior: ${visibleText(message)}`);
   }
   if (verdict?.notImplemented !== true) return undefined;
-  return said(io, `not implemented: ${visibleText(verdict.message)}`);
+  return localize(io, `not implemented: ${visibleText(verdict.message)}`);
 }
 
 /** Returns the measured value that came closest to its bound, e.g. `24 of 30 messages`. */

@@ -4,12 +4,12 @@ import { OWN_PART } from '@lockstep/test-harness/suite';
 import { wrap } from '@lockstep/test-harness/trace';
 import { knownFailures } from '../../code/known-failures.ts';
 import { FIRST_STEPS, skippedOf, type TestChoice } from '../../labs/choose.ts';
-import { suggestLooking } from '../../labs/course-scoring.ts';
+import { suggestNewSeeds } from '../../labs/course-scoring.ts';
 import { describeMissing, inOurNames } from '../../labs/course-tests.ts';
 import { readSteps } from '../../labs/handout-order.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { count } from '../../terminal/table.ts';
-import { lookCommand, namesTests, replayOfRun, type SuiteRun } from '../plan/prepare.ts';
+import { seedSearchCommand, namesTests, replayOfRun, type SuiteRun } from '../plan/prepare.ts';
 
 /** Says what to change where the code missed a demand that its own course doesn't make. */
 export async function showAdvice(io: Io, suite: SuiteRun, rows: readonly Row[]): Promise<void> {
@@ -18,10 +18,10 @@ export async function showAdvice(io: Io, suite: SuiteRun, rows: readonly Row[]):
   const [first] = advice;
   if (first === undefined) return;
   io.out('');
-  io.out(io.colors.bold(said(io, ADVICE_TITLE)));
+  io.out(io.colors.bold(localize(io, ADVICE_TITLE)));
   for (const one of advice) {
     const lines = wrap(
-      describeAdvice(one, (text) => said(io, text)),
+      describeAdvice(one, (text) => localize(io, text)),
       io.columns - 4,
     );
     for (const [i, line] of lines.entries()) io.out(`  ${i > 0 ? ' ' : io.ascii ? '*' : '•'} ${line}`);
@@ -32,8 +32,8 @@ export async function showAdvice(io: Io, suite: SuiteRun, rows: readonly Row[]):
 /** Suggests `test --minutes` for the suites whose pass finishes a part. */
 export function suggestSearch(io: Io, passed: readonly SuiteRun[]): void {
   const searches = passed.flatMap((suite) => searchAfter(suite) ?? []);
-  if (searches[0] !== undefined) io.out(suggestLooking(io, searches[0].lab));
-  for (const search of searches) io.out(`  ${lookCommand(io, search)}`);
+  if (searches[0] !== undefined) io.out(suggestNewSeeds(io, searches[0].lab));
+  for (const search of searches) io.out(`  ${seedSearchCommand(io, search)}`);
 }
 
 function searchAfter(suite: SuiteRun): Pick<SuiteRun, 'lab' | 'options'> | undefined {
@@ -66,7 +66,7 @@ export function showSkipped(io: Io, lab: LabInfo, choice: TestChoice): void {
   const [first] = skipped;
   if (first === undefined) return;
   io.out('');
-  io.out(said(io, `${count(skipped.length, 'test')} skipped. To see why, name one: --test ${first.id}`));
+  io.out(localize(io, `${count(skipped.length, 'test')} skipped. To see why, name one: --test ${first.id}`));
 }
 
 /** Says which of the chosen tests of MIT's didn't run here, and how others differ. */
@@ -75,6 +75,6 @@ export function showCourseNotes(io: Io, tests: readonly CourseTest[]): void {
     tests.flatMap((test) => (test.tests.length === 0 ? describeMissing(test) : (test.note ?? []))),
   );
   if (notes.size > 0) io.out('');
-  for (const line of [...notes].flatMap((note) => wrap(said(io, note), io.columns)))
+  for (const line of [...notes].flatMap((note) => wrap(localize(io, note), io.columns)))
     io.out(io.colors.yellow(line));
 }

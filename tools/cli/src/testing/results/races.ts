@@ -14,16 +14,16 @@ import { wrap } from '@lockstep/test-harness/trace';
 import assert from 'node:assert/strict';
 import { loadOtherLanguage, withRaceVariable } from '../../code/other-language.ts';
 import { scoringOf } from '../../labs/course-scoring.ts';
-import { said, saidVerdict, type Io } from '../../terminal/io.ts';
+import { localize, localizeVerdict, type Io } from '../../terminal/io.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { replayOfRun, type SuiteRun, type TestRequest } from '../plan/prepare.ts';
-import type { Tested } from './results.ts';
+import type { SuiteOutcome } from './results.ts';
 
 const TITLE = 'Data races ("go test -race" fails on these):';
-const MOST_SHOWN = 5;
+const MAX_SHOWN = 5;
 
 /** What a check can take over from the suite's runs, to save time. */
-export interface HeadStart {
+export interface ReusableBuild {
   readonly keepers?: readonly ChildKeeper[];
   readonly built?: Promise<Bundle | undefined>;
 }
@@ -57,7 +57,7 @@ export async function findRaces(
   suite: SuiteRun,
   rows: readonly Row[],
   signal: AbortSignal,
-  { keepers = [], built }: HeadStart = {},
+  { keepers = [], built }: ReusableBuild = {},
 ): Promise<RaceCheck | undefined> {
   const { lab, loaded, options } = suite;
   if (loaded.lab.dialect === undefined) return undefined;
@@ -68,7 +68,7 @@ export async function findRaces(
   const runs = race === undefined ? sample(rows) : rows;
   if (race === false || signal.aborted || runs.length === 0) return raceCheckOf([]);
   const build = async (): Promise<Bundle> => (await built) ?? buildForRaces(suite, options.announce);
-  using progress = new Progress(io, said(io, 'checking for data races'));
+  using progress = new Progress(io, localize(io, 'checking for data races'));
   progress.planned(runs.length);
   const settings = { parallel: options.jobs, keepers, signal };
   return await checkRaces(engine, loaded, build, runs, { ...settings, onRow: () => progress.tick() });
@@ -78,20 +78,20 @@ export async function findRaces(
 export function showRaces(io: Io, suite: SuiteRun, { races }: RaceCheck): void {
   if (races.length === 0) return;
   io.out('');
-  io.out(io.colors.bold(io.colors.yellow(said(io, TITLE))));
-  for (const race of races.slice(0, MOST_SHOWN)) {
-    for (const line of wrap(visibleText(saidVerdict(io, race)), io.columns - 2)) io.out(`  ${line}`);
+  io.out(io.colors.bold(io.colors.yellow(localize(io, TITLE))));
+  for (const race of races.slice(0, MAX_SHOWN)) {
+    for (const line of wrap(visibleText(localizeVerdict(io, race)), io.columns - 2)) io.out(`  ${line}`);
     io.out(`    ${replayOfRun(io, suite, { test: race.test, seed: race.seed ?? '' })} --race`);
   }
-  if (races.length > MOST_SHOWN) io.out(said(io, `  … and ${races.length - MOST_SHOWN} more`));
+  if (races.length > MAX_SHOWN) io.out(localize(io, `  … and ${races.length - MAX_SHOWN} more`));
 }
 
 /** Says for each lab in Go whether races were checked. */
-export function showRaceChecks(io: Io, labs: readonly Tested[]): void {
+export function showRaceChecks(io: Io, labs: readonly SuiteOutcome[]): void {
   for (const { suite, report } of labs) {
     if (report.raceCheck === undefined) continue;
     const sentences = [describeRaceCheck(report.raceCheck), ...nextStep(report.raceCheck, suite.options)];
-    const text = sentences.map((one) => said(io, one)).join(' ');
+    const text = sentences.map((one) => localize(io, one)).join(' ');
     io.out(visibleText(labs.length > 1 ? `${suite.lab.id}: ${text}` : text));
   }
 }

@@ -11,7 +11,7 @@ import { writeOutput } from '../../system/write-output.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { faultOf } from '../../terminal/internal-error.ts';
 import { CODE_CHANGED } from '../../terminal/interrupt.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { count } from '../../terminal/table.ts';
 import { showAdvice, showCourseNotes, showSkipped } from './advice.ts';
 import { showCostlyFailures } from '../explaining/costly-failures.ts';
@@ -20,7 +20,7 @@ import { raceCases, toJUnit } from '../report/junit.ts';
 import { showAllLogs } from '../explaining/logs.ts';
 import { scriptedFirst, shortestFailures } from '../report/pick-failure.ts';
 import { choiceOf, namesTests, type SuiteRun, type TestRequest } from '../plan/prepare.ts';
-import { findRaces, showRaces, type HeadStart } from './races.ts';
+import { findRaces, showRaces, type ReusableBuild } from './races.ts';
 import { rareFailures } from '../explaining/rare-failures.ts';
 import { showFloodStop } from '../running/floods.ts';
 import { runSuite, type AwaitRuns } from '../running/run-suite.ts';
@@ -28,10 +28,10 @@ import { showStepSummary } from '../report/step-summary.ts';
 import { makeReport, type SuiteReport, type TestReport } from '../report/suite-report.ts';
 import { showSuite } from '../report/suite-table.ts';
 import { showUnexecuted } from '../explaining/unexecuted.ts';
-import { firstUnwritten, type Unwritten } from '../explaining/unwritten.ts';
+import { firstUnimplementedPart, type UnimplementedPart } from '../explaining/unimplemented.ts';
 
 /** The outcome of one run of a suite. */
-export interface Tested extends SuiteFailures {
+export interface SuiteOutcome extends SuiteFailures {
   /** The exit status. */
   readonly status: number;
   readonly report: SuiteReport;
@@ -48,7 +48,7 @@ export async function testOnce(
   suite: SuiteRun,
   awaitRuns: AwaitRuns,
   signal: AbortSignal,
-): Promise<Tested | undefined> {
+): Promise<SuiteOutcome | undefined> {
   const { lab, options, loaded, tests, seeds } = suite;
   let explained: WrittenFailure | undefined;
   let first: Row | undefined;
@@ -59,7 +59,7 @@ export async function testOnce(
   const { rows, internalError, defects, isFlooded = false } = outcome;
   if (internalError !== undefined && !signal.aborted) throw faultOf(internalError, defects);
   if (signal.reason === CODE_CHANGED) return undefined;
-  const unwritten = showsEveryPart(options) ? undefined : firstUnwritten(loaded.lab, rows);
+  const unwritten = showsEveryPart(options) ? undefined : firstUnimplementedPart(loaded.lab, rows);
   const isShown = ({ id }: { readonly id: string }): boolean =>
     unwritten?.later.every((one) => one.id !== id) ?? true;
   const scored = makeReport(loaded, tests, seeds, rows);
@@ -108,10 +108,10 @@ export async function testOnce(
 /** Adds the check for data races, unless it's done. It needs a second build, so a failure's report goes first. */
 export async function withRaces(
   io: Io,
-  tested: Tested,
+  tested: SuiteOutcome,
   signal: AbortSignal,
-  ahead?: HeadStart,
-): Promise<Tested> {
+  ahead?: ReusableBuild,
+): Promise<SuiteOutcome> {
   const { suite, rows, failures } = tested;
   const check =
     tested.report.raceCheck === undefined ? await findRaces(io, suite, rows, signal, ahead) : undefined;
@@ -138,14 +138,14 @@ async function showHiddenChecks(io: Io, { lab, loaded }: SuiteRun, { tests }: Su
     status === 'pass' && !testIds(lab).includes(id) ? id : [],
   );
   for (const note of await notesOnChecks(loaded, added))
-    io.out(io.colors.yellow(visibleText(said(io, note))));
+    io.out(io.colors.yellow(visibleText(localize(io, note))));
 }
 
-function showUnwritten(io: Io, { part, later }: Unwritten): void {
+function showUnwritten(io: Io, { part, later }: UnimplementedPart): void {
   io.out('');
   const hidden = count(later.length, 'later test');
   io.out(
-    said(
+    localize(
       io,
       `Part ${part} isn't written yet, so the table leaves out ${hidden}. Use --part to see a later part.`,
     ),

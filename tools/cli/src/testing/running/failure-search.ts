@@ -10,7 +10,7 @@
  * cap too, it comes last.
  */
 import { keyOf, type RunRequest } from '@lockstep/runs';
-import type { AskedRun, Row, TestInfo } from '@lockstep/test-harness/runner';
+import type { RequestedRun, Row, TestInfo } from '@lockstep/test-harness/runner';
 import { isFlood } from '@lockstep/test-harness/trace';
 import { DEFAULT_SEEDS } from '../../terminal/seed-option.ts';
 import { isNotImplemented, lengthOf, shortestFailures } from '../report/pick-failure.ts';
@@ -30,7 +30,7 @@ export interface Choice {
   /** The best candidate so far. It's final once `needs` is empty. */
   readonly row?: Row;
   /** The runs that could still change the choice, most urgent first. */
-  readonly needs: readonly AskedRun[];
+  readonly needs: readonly RequestedRun[];
 }
 
 /** Keeps track of a step's runs. The final choice depends on their order, but not on which of them ends first. */
@@ -58,19 +58,19 @@ export class FailureSearch {
   }
 
   /** The next attempt of each run that hasn't ended yet. */
-  get unfinished(): AskedRun[] {
+  get unfinished(): RequestedRun[] {
     return this.#inOrder().flatMap((run) => (this.#isFinished(run) ? [] : this.#withScriptCap(run)));
   }
 
   /** Notes the end of an attempt, and its row if it has one. */
-  note(run: AskedRun, row: Row | undefined): void {
+  note(run: RequestedRun, row: Row | undefined): void {
     if (row === undefined || !exceedsCap(run, row)) return void this.#finished.set(keyOf(run), row);
     this.#exceeded.set(keyOf(run), row.counters.events - 1);
     if (!this.#isGeneral(run)) this.#postponeFrom(run);
   }
 
   choose(): Choice {
-    const needs: AskedRun[] = [];
+    const needs: RequestedRun[] = [];
     for (const run of this.#inOrder()) {
       const own = this.#chooseAt(run);
       needs.push(...own.needs);
@@ -118,7 +118,7 @@ export class FailureSearch {
     );
   }
 
-  #withScriptCap(run: RunRequest): AskedRun {
+  #withScriptCap(run: RunRequest): RequestedRun {
     if (this.#isGeneral(run)) return run;
     if (!this.#isPostponed(run)) return { ...run, stopsFlood: true };
     return this.#isLast(run) ? run : { ...run, maxEvents: LONG_RUN_EVENTS };
@@ -152,14 +152,14 @@ export class FailureSearch {
   }
 
   /** A run needs no cap once its rivals have had their chance. */
-  #firstAttemptOf(run: RunRequest): AskedRun {
+  #firstAttemptOf(run: RunRequest): RequestedRun {
     const others = this.#rivalsOf(run).filter((rival) => rival !== run);
     const mayLose = others.some((rival) => this.#mayFailWithin(LOWEST_CAP, rival));
     return mayLose ? { ...run, maxEvents: LONG_RUN_EVENTS } : run;
   }
 
   /** Returns the next attempt of each rival that could still fail within `events`, lowest cap first. */
-  #attemptsUpTo(events: number, run: RunRequest): AskedRun[] {
+  #attemptsUpTo(events: number, run: RunRequest): RequestedRun[] {
     const open = this.#rivalsOf(run).filter((rival) => this.#mayFailWithin(events, rival));
     const attempts = open.map((rival) => {
       const raised = Math.max(LOWEST_CAP, CAP_GROWTH * (this.#exceeded.get(keyOf(rival)) ?? 0));
@@ -204,7 +204,7 @@ export class FailureSearch {
 
 /** True if the run was stopped at its cap or at a flood. Its verdict then says nothing about the code. */
 export function exceedsCap(
-  { maxEvents = Infinity, stopsFlood = false }: Pick<AskedRun, 'maxEvents' | 'stopsFlood'>,
+  { maxEvents = Infinity, stopsFlood = false }: Pick<RequestedRun, 'maxEvents' | 'stopsFlood'>,
   { counters: { events }, simulatedMs }: Row,
 ): boolean {
   return events > maxEvents || (stopsFlood && isFlood(events, simulatedMs));

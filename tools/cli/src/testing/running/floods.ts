@@ -1,6 +1,6 @@
 /* Once a step has failed, its other runs only add a score and a list of tests. That isn't worth a long wait. */
 import { wrap } from '@lockstep/test-harness/trace';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import type { SuiteRun, TestRequest } from '../plan/prepare.ts';
 import { LONG_RUN_EVENTS } from './failure-search.ts';
 
@@ -15,5 +15,5 @@ export function mayStopAtFlood({ namesSeeds, reached }: TestRequest): boolean {
 /** Says that a flood has ended the step, and how to get the other runs. */
 export function showFloodStop(io: Io, { seeds }: SuiteRun): void {
   const text = `Some runs are very long, so we skipped the rest. To run them all, add --seeds ${seeds.length}.`;
-  io.out(wrap(said(io, text), io.columns).join('\n'));
+  io.out(wrap(localize(io, text), io.columns).join('\n'));
 }

@@ -1,6 +1,6 @@
 import type { RunRepeat } from '@lockstep/test-harness/runner';
-import { visibleText, worded, wrap } from '@lockstep/test-harness/trace';
-import { said, type Io } from '../../terminal/io.ts';
+import { visibleText, withPhrase, wrap } from '@lockstep/test-harness/trace';
+import { localize, type Io } from '../../terminal/io.ts';
 
 /** A run is costly once it has taken this much CPU time, in ms. */
 const COSTLY_MS = 2000;
@@ -15,7 +15,10 @@ export function repeatNotes(io: Io): (repeat: RunRepeat) => string[] {
     if ((!isAdvice && runCpuMs < COSTLY_MS) || named.has(subject) || named.size === MAX_SUBJECTS) return [];
     named.add(subject);
     const head = isAdvice ? `${test}, seed ${seed}: ` : `${test}, seed ${seed}, is taking a while: `;
-    const lines = wrap(visibleText(said(io, head) + said(io, worded(message, phrase))), io.columns);
+    const lines = wrap(
+      visibleText(localize(io, head) + localize(io, withPhrase(message, phrase))),
+      io.columns,
+    );
     return lines.map((line) => io.errColors.yellow(line));
   };
 }

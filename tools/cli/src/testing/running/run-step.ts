@@ -1,5 +1,5 @@
 import { keyOf, runMany, type Engine, type RunsOutcome } from '@lockstep/runs';
-import type { AskedRun, ChildKeeper, Row } from '@lockstep/test-harness/runner';
+import type { RequestedRun, ChildKeeper, Row } from '@lockstep/test-harness/runner';
 import { exceedsCap, FailureSearch } from './failure-search.ts';
 import { FLOOD_CAP } from './floods.ts';
 import type { SuiteRun } from '../plan/prepare.ts';
@@ -34,7 +34,7 @@ export async function runStep(engine: Engine, step: Step, options: StepOptions):
   let hasFlooded = false;
   const skipping = new AbortController();
   const ended = AbortSignal.any([signal, skipping.signal]);
-  const attempt = async (run: AskedRun, keeper: ChildKeeper): Promise<Row | undefined> => {
+  const attempt = async (run: RequestedRun, keeper: ChildKeeper): Promise<Row | undefined> => {
     const job = { ...step.base, earlier: [...rows], tellLoops: slowTests.has(run.test) };
     const onRow = (row: Row): void => {
       if (exceedsCap(run, row)) onStop?.(run);

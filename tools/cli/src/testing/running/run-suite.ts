@@ -1,10 +1,10 @@
 import { engine, isVoid, jobBase, keyOf, runMany, seedsLeft, type RunRequest } from '@lockstep/runs';
 import type { ChildKeeper, Row } from '@lockstep/test-harness/runner';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { count } from '../../terminal/table.ts';
 import { isCostlyFailure, settlesTest } from '../explaining/costly-failures.ts';
-import { keepCosts, readCosts } from './costs.ts';
+import { saveCosts, readCosts } from './costs.ts';
 import { mayStopAtFlood } from './floods.ts';
 import { announceSoon } from '../explaining/early-verdict.ts';
 import { earlyReport } from '../explaining/last-failures.ts';
@@ -40,7 +40,7 @@ export async function runSuite(
   const { loaded, options, tests, seeds } = suite;
   const label = `${loaded.lab.id} on ${loaded.bundle.name}`;
   const progress = new Progress(io, loaded.lab.id);
-  progress.line(said(io, `${label}: ${count(tests.length, 'test')} with ${seedsText(seeds)}`));
+  progress.line(localize(io, `${label}: ${count(tests.length, 'test')} with ${seedsText(seeds)}`));
   const runs = tests.length * seeds.length;
   progress.planned(runs);
   const isUrgent = options.watch || (loaded.lab.dialect !== undefined && tests.length > 1);
@@ -84,7 +84,7 @@ export async function runSuite(
     const graded = replacingVoidRuns(suite, awaitRuns, signal, (more) => progress.planned(more));
     const listeners = { onStart, onStop, onRow, onRepeat, onFirstFailure };
     const outcome = await thenOwnTests(suite, graded, signal)(listeners);
-    keepCosts(loaded.lab.id, outcome.rows);
+    saveCosts(loaded.lab.id, outcome.rows);
     return outcome;
   } finally {
     clearTimeout(announcement);

@@ -1,14 +1,14 @@
-import { jobBase, weightOf, type Loaded } from '@lockstep/runs';
+import { jobBase, weightOf, type LoadedImplementation } from '@lockstep/runs';
 import type { SearchState } from '@lockstep/test-harness/explore';
-import { runJob, searchCode, type AskedRun, type Row } from '@lockstep/test-harness/runner';
+import { runJob, searchCode, type RequestedRun, type Row } from '@lockstep/test-harness/runner';
 import { asInternalError } from '../../terminal/internal-error.ts';
 import { isNotImplemented } from '../report/pick-failure.ts';
 
 /** Runs the guided search until the signal aborts, or a run fails badly. Returns the number of runs. */
 export async function guidedSearch(
-  loaded: Loaded,
+  loaded: LoadedImplementation,
   options: { readonly seed: string; readonly jobs: number; readonly signal: AbortSignal },
-  onFailure: (row: Row & Pick<AskedRun, 'overrides'>) => void,
+  onFailure: (row: Row & Pick<RequestedRun, 'overrides'>) => void,
 ): Promise<number> {
   const seen = new Set<string>();
   const isWanted = ({ verdict }: Row): boolean => verdict.status === 'fail' && !seen.has(verdict.property);

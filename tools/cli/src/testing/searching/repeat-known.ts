@@ -2,25 +2,25 @@ import { engine, jobBase, keyOf, runMany } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { hasSameChoices, knownFailures, type KnownFailure } from '../../code/known-failures.ts';
-import { keepLonger } from '../../code/recorded-code.ts';
+import { extendCodeRetention } from '../../code/recorded-code.ts';
 import { checkExactly } from '../../failures/check-exactly.ts';
 import { CHECK_MS, checkFix, showUnchecked, versionOf } from '../../failures/check-fix.ts';
 import type { WrittenFailure } from '../../failures/write-failures.ts';
 import { testIds } from '../../labs/choose.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { faultOf } from '../../terminal/internal-error.ts';
-import { said, type Io } from '../../terminal/io.ts';
-import { whileSaying } from '../../terminal/progress.ts';
+import { localize, type Io } from '../../terminal/io.ts';
+import { withStatusMessage } from '../../terminal/progress.ts';
 import { showCauses } from '../explaining/causes.ts';
 import { explainFirst, saveFailures } from '../explaining/failures.ts';
-import { choiceOf, codeOfTest, lookCommand, type SuiteRun } from '../plan/prepare.ts';
-import { writeReports, type Tested } from '../results/results.ts';
+import { choiceOf, codeOfTest, seedSearchCommand, type SuiteRun } from '../plan/prepare.ts';
+import { writeReports, type SuiteOutcome } from '../results/results.ts';
 
 /** If a failure is too rare for a quick check, we stop making the student wait after this many edits. */
-const MOST_CHECKS = 3;
+const MAX_CHECKS = 3;
 
 /** The outcome of {@link repeatKnown}. */
-export interface Repeated {
+export interface RepeatOutcome {
   /** One run of each test that still fails. */
   readonly failing: readonly Row[];
   /** The failures whose runs pass now, in tests that show no other sign of them. */
@@ -34,17 +34,17 @@ export interface Repeated {
  */
 export async function withKnownFailures(
   io: Io,
-  tested: Tested,
+  tested: SuiteOutcome,
   signal: AbortSignal,
   checkMs = CHECK_MS,
-): Promise<Tested> {
+): Promise<SuiteOutcome> {
   const { suite, rows, status, isFlooded } = tested;
   const { options } = suite;
   if (signal.aborted || isFlooded === true || (options.bail && status === EXIT.failed)) return tested;
   const { failing, passing } = await repeatKnown(io, suite, rows, signal);
   const failures = await saveFailures(io, suite, failing, { isRecorded: false, signal });
   if (failures.length > 0)
-    io.out(`\n${io.colors.bold(said(io, 'A failure from an earlier run is still there.'))}`);
+    io.out(`\n${io.colors.bold(localize(io, 'A failure from an earlier run is still there.'))}`);
   const isExplained = tested.failures.length === 0;
   showCauses(io, failures, isExplained);
   if (isExplained) await explainFirst(io, { suite, failing, failures }, signal);
@@ -52,8 +52,8 @@ export async function withKnownFailures(
   const all = [...failures, ...(await checkFixes(io, suite, passing, ms, signal))];
   if (all.length === 0) return tested;
   const seeds = all.map(({ failure }) => `${failure.test.id} (${visibleText(failure.seed)})`).join(', ');
-  io.out(`\n${io.colors.red(said(io, `These tests fail with other seeds: ${seeds}`))}`);
-  io.out(said(io, 'The points above count only the usual seeds, so your grade may be lower.'));
+  io.out(`\n${io.colors.red(localize(io, `These tests fail with other seeds: ${seeds}`))}`);
+  io.out(localize(io, 'The points above count only the usual seeds, so your grade may be lower.'));
   const known = all.map(({ failure: { test, seed, verdict }, file }) => ({
     test: test.id,
     seed,
@@ -75,7 +75,7 @@ export async function repeatKnown(
   suite: SuiteRun,
   usual: readonly Row[],
   signal: AbortSignal,
-): Promise<Repeated> {
+): Promise<RepeatOutcome> {
   const { loaded, options, tests } = suite;
   // The scenarios of `explore` belong to no part.
   const chosen =
@@ -83,7 +83,7 @@ export async function repeatKnown(
       ? testIds(loaded.lab).filter((id) => loaded.lab.course?.ungraded?.includes(id) !== true)
       : tests.map(({ id }) => id);
   const all = options.namesSeeds ? [] : knownFailures(loaded);
-  for (const one of all) if (!one.isSettled) keepLonger(one);
+  for (const one of all) if (!one.isSettled) extendCodeRetention(one);
   const shows = (rows: readonly Row[], test: string, property: string): boolean =>
     rows.some(
       (row) => row.test === test && row.verdict.status === 'fail' && row.verdict.property === property,
@@ -94,7 +94,7 @@ export async function repeatKnown(
   const known = all.filter(
     ({ test, verdict }) => chosen.includes(test) && !isBroken(test) && !shows(usual, test, verdict.property),
   );
-  const rows = await whileSaying(io, 'repeating known failures', runKnown(suite, known, usual, signal));
+  const rows = await withStatusMessage(io, 'repeating known failures', runKnown(suite, known, usual, signal));
   const failed = rows.filter(
     ({ test, verdict }) => verdict.status === 'fail' && !shows(usual, test, verdict.property),
   );
@@ -155,13 +155,13 @@ export async function checkFixes(
   for (const known of causes.values()) {
     const [{ test, seed, checked }] = known;
     const isChecked = checked.includes(versionOf(suite.loaded));
-    if (!checksAll && !isChecked && checked.length >= MOST_CHECKS)
+    if (!checksAll && !isChecked && checked.length >= MAX_CHECKS)
       if (ms === 0 || (await checkExactly(codeOfTest(suite, test), known, signal)).kind === 'unknown')
         continue;
     io.out(
-      `\n${visibleText(said(io, `${test} failed with seed ${seed} before, and that seed passes now.`))}`,
+      `\n${visibleText(localize(io, `${test} failed with seed ${seed} before, and that seed passes now.`))}`,
     );
-    const longer = lookCommand(io, suite, [...new Set(known.map((one) => one.test))].join());
+    const longer = seedSearchCommand(io, suite, [...new Set(known.map((one) => one.test))].join());
     const leftMs = endMs - performance.now();
     // With little time, every failure would seem rare.
     if (leftMs > ms / 2 && !signal.aborted && (checksAll || !isChecked))

@@ -5,7 +5,7 @@ import type { LabInfo } from '@lockstep/test-harness/runner';
 import { plannedSteps, progressOfCode, storeMovePast } from '../../code/progress.ts';
 import { filesToEdit } from '../../labs/step-files.ts';
 import { fitted } from '../../terminal/fitted.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import type { SuiteRun, TestRequest } from '../plan/prepare.ts';
 
 /** What a watch tests next. */
@@ -53,7 +53,7 @@ export async function advance(io: Io, passed: SuiteRun): Promise<Move> {
   const [left, next] = passed.options.advance === true ? stepAndNext(io, passed) : [];
   if (left === undefined || next === undefined) return { options: passed.options, action: 'stay' };
   storeMovePast(passed, left.id);
-  io.out(`\n${fitted(io, said(io, `Moving on to step ${next.id}, "${next.title}".`))}`);
+  io.out(`\n${fitted(io, localize(io, `Moving on to step ${next.id}, "${next.title}".`))}`);
   return beginStep(io, passed, next);
 }
 
@@ -93,31 +93,31 @@ export function stepsToRead(io: Io, lab: LabInfo, id: string | undefined): Step[
 export function askForCode(io: Io, lab: LabInfo, { options, skippedBy }: Move): void {
   const skipping =
     io.hasKeys === true
-      ? said(io, 'This step is optional, so you can skip it.')
-      : said(io, 'This step is optional. To skip it, save your file without a change.');
+      ? localize(io, 'This step is optional, so you can skip it.')
+      : localize(io, 'This step is optional. To skip it, save your file without a change.');
   if (skippedBy !== undefined) io.out(skipping);
   const files = filesToEdit(io, lab, stepsToRead(io, lab, options.step), options.impl ?? '.');
-  io.out(fitted(io, said(io, `Write your code in ${files}.`)));
+  io.out(fitted(io, localize(io, `Write your code in ${files}.`)));
   showWatchedStep(io, options);
 }
 
 /** Says that an advancing watch has no step to move on to, and names a step that the learner has left out. */
 export function showLastStep(io: Io, suite: SuiteRun): void {
   const { next } = progressOfCode(suite);
-  if (next === undefined) return io.out(io.colors.bold(said(io, 'Every step is done.')));
-  io.out(fitted(io, said(io, `That was the last step, but step ${next} has no tick yet.`)));
+  if (next === undefined) return io.out(io.colors.bold(localize(io, 'Every step is done.')));
+  io.out(fitted(io, localize(io, `That was the last step, but step ${next} has no tick yet.`)));
 }
 
 /** Says which step an advancing watch is at. */
 export function showWatchedStep(io: Io, options: TestRequest): void {
-  if (options.advance === true) io.out(said(io, `Your next save tests step ${options.step}.`));
+  if (options.advance === true) io.out(localize(io, `Your next save tests step ${options.step}.`));
 }
 
 /** Says why an advancing watch returns to a step that has passed. */
 export function takeBackPass(io: Io, options: TestRequest): void {
   if (options.advance !== true) return;
   io.out(
-    fitted(io, said(io, `Back to step ${options.step}: it passed, but more seeds have found a failure.`)),
+    fitted(io, localize(io, `Back to step ${options.step}: it passed, but more seeds have found a failure.`)),
   );
   showWatchedStep(io, options);
 }

@@ -1,7 +1,7 @@
 /* Decides which step a learner should work on. Nothing here runs a test, reads a file or prints. */
 import { HARDER_FAULTS, isRequired, type Step } from '@lockstep/handouts/steps';
 import type { LabInfo, Row } from '@lockstep/test-harness/runner';
-import { unbegunIn } from '@lockstep/test-harness/trace';
+import { unstartedWorkIn } from '@lockstep/test-harness/trace';
 import { FIRST_STEPS } from '../../labs/choose.ts';
 import { FIRST_SEED } from './record.ts';
 import { isNotImplemented } from '../report/pick-failure.ts';
@@ -101,7 +101,8 @@ export function setbackOf(
   if (step === undefined || run.verdict.status === 'pass') return undefined;
   if (isRegression(known, run)) return { kind: 'regression', run, step };
   // Many learners write the first steps without running their tests, so a missing pass doesn't mean a skipped step.
-  const mayBeWritten = hasChosenStep && step.part === FIRST_STEPS && unbegunIn(run.verdict) === undefined;
+  const mayBeWritten =
+    hasChosenStep && step.part === FIRST_STEPS && unstartedWorkIn(run.verdict) === undefined;
   const stays = mayBeWritten || /\bpaste\b/i.test(step.text);
   return { kind: stays && !isNotImplemented(run) ? 'simpler test' : 'unfinished', run, step };
 }
@@ -147,7 +148,7 @@ export function stepOfFailure(
   { test, verdict }: Pick<Row, 'test' | 'verdict'>,
 ): Step | undefined {
   if (verdict.status === 'pass') return undefined;
-  const id = unbegunIn(verdict) ?? test;
+  const id = unstartedWorkIn(verdict) ?? test;
   const own = steps.find(({ tests }) => tests.includes(id));
   const hasCode = own?.text.includes(HARDER_FAULTS) === false;
   if (id !== test || verdict.notImplemented === true || (hasCode && isScripted(lab, test))) return own;

@@ -1,16 +1,16 @@
 import { engine, jobBase, keyOf, runMany } from '@lockstep/runs';
 import { stepsNeededBy } from '@lockstep/handouts/progress';
 import { findStep, isOptional } from '@lockstep/handouts/steps';
-import type { AskedRun, Row } from '@lockstep/test-harness/runner';
-import { unbegunIn, wrap } from '@lockstep/test-harness/trace';
+import type { RequestedRun, Row } from '@lockstep/test-harness/runner';
+import { unstartedWorkIn, wrap } from '@lockstep/test-harness/trace';
 import { planOf, progressOfCode } from '../../code/progress.ts';
 import { allTests } from '../../labs/choose.ts';
 import { readCommand, readSteps } from '../../labs/handout-order.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { faultOf } from '../../terminal/internal-error.ts';
 import { fitted } from '../../terminal/fitted.ts';
-import { said, type Io } from '../../terminal/io.ts';
-import { whileSaying } from '../../terminal/progress.ts';
+import { localize, type Io } from '../../terminal/io.ts';
+import { withStatusMessage } from '../../terminal/progress.ts';
 import { alwaysFailing, setbackOf, type Setback } from './advised-step.ts';
 import { FIRST_SEED, recordRuns } from './record.ts';
 import { explain } from '../explaining/failures.ts';
@@ -19,11 +19,11 @@ import { isNotImplemented } from '../report/pick-failure.ts';
 import { replayOfRun, stepCommand, type SuiteRun } from '../plan/prepare.ts';
 import { exceedsCap } from '../running/failure-search.ts';
 import { FLOOD_CAP } from '../running/floods.ts';
-import { writeReports, type Tested } from '../results/results.ts';
+import { writeReports, type SuiteOutcome } from '../results/results.ts';
 
 /** Runs those of these tests that the student didn't choose, with one seed, until one fails or floods. */
 export async function runUnchosen(
-  { suite: { loaded, options, keepers = [] }, rows, isFlooded }: Tested,
+  { suite: { loaded, options, keepers = [] }, rows, isFlooded }: SuiteOutcome,
   tests: readonly string[],
   signal: AbortSignal,
 ): Promise<readonly Row[]> {
@@ -39,9 +39,13 @@ export async function runUnchosen(
 }
 
 /** A single run can make work look unbegun. Drops that explanation if the first test of the work passes. */
-export async function recheckUnbegun({ suite, rows }: Tested, run: Row, signal: AbortSignal): Promise<Row> {
+export async function recheckUnstartedWork(
+  { suite, rows }: SuiteOutcome,
+  run: Row,
+  signal: AbortSignal,
+): Promise<Row> {
   if (run.verdict.status !== 'fail') return run;
-  const test = unbegunIn(run.verdict);
+  const test = unstartedWorkIn(run.verdict);
   if (test === undefined || !allTests(suite.lab).some(({ id }) => id === test)) return run;
   const known = rows.filter((row) => row.test === test);
   const requests = [{ test, seed: FIRST_SEED }];
@@ -57,7 +61,11 @@ export async function recheckUnbegun({ suite, rows }: Tested, run: Row, signal: 
  * Runs the steps that a passed step builds on, unless this code is known to pass them. If one fails, prints its report,
  * adds it to the files of `--json` and `--junit`, and returns false.
  */
-export async function confirmPass(io: Io, { suite, report }: Tested, signal: AbortSignal): Promise<boolean> {
+export async function confirmPass(
+  io: Io,
+  { suite, report }: SuiteOutcome,
+  signal: AbortSignal,
+): Promise<boolean> {
   const { lab, options } = suite;
   if (options.step === undefined || options.impl === undefined) return true;
   const setback = await findSetback(io, suite, runsToConfirm(suite), signal);
@@ -68,16 +76,16 @@ export async function confirmPass(io: Io, { suite, report }: Tested, signal: Abo
   await explain(io, { ...suite, tests: allTests(lab) }, setback.run, signal);
   if (signal.aborted) return false;
   const verdict = `Step ${options.step} isn't done yet: its own tests pass, but step ${setback.step.id} fails.`;
-  io.out(`\n${io.colors.red(said(io, verdict))}`);
+  io.out(`\n${io.colors.red(localize(io, verdict))}`);
   if (setback.kind === 'regression') io.out(wrap(describeSetback(io, setback), io.columns).join('\n'));
   options.onAdvice?.(setback.step.id);
   if (io.hasKeys !== true)
-    io.out(said(io, `To read step ${setback.step.id}: ${readCommand(io, lab, setback.step.id)}`));
+    io.out(localize(io, `To read step ${setback.step.id}: ${readCommand(io, lab, setback.step.id)}`));
   return false;
 }
 
 /** One seed rechecks a test. If the test last failed with another seed, that seed goes first. */
-function runsToConfirm(suite: SuiteRun): AskedRun[] {
+function runsToConfirm(suite: SuiteRun): RequestedRun[] {
   const [plan, { tests: known }] = [planOf(suite.lab), progressOfCode(suite)];
   const needed = stepsNeededBy(plan, findStep(plan.steps, suite.options.step)?.id ?? '');
   const tests = needed.flatMap((step) => step.tests);
@@ -102,7 +110,7 @@ export async function tryEarlierSteps(io: Io, suite: SuiteRun, signal: AbortSign
   if (signal.aborted) return EXIT.interrupted;
   if (setback === undefined) {
     // A watch's keys should stay the last line.
-    if (io.hasKeys !== true) io.out(said(io, 'No test of an earlier step fails.'));
+    if (io.hasKeys !== true) io.out(localize(io, 'No test of an earlier step fails.'));
     return EXIT.ok;
   }
   io.out(`\n${io.colors.red(fitted(io, describeSetback(io, setback)))}`);
@@ -129,7 +137,7 @@ function testsBefore({ lab, loaded, tests }: SuiteRun): string[] {
     .filter((test) => lab.course?.ungraded?.includes(test) !== true);
 }
 
-function runsOf(tests: readonly string[], seeds: readonly string[]): AskedRun[] {
+function runsOf(tests: readonly string[], seeds: readonly string[]): RequestedRun[] {
   return seeds.flatMap((seed) => tests.map((test) => ({ test, seed })));
 }
 
@@ -137,7 +145,7 @@ function runsOf(tests: readonly string[], seeds: readonly string[]): AskedRun[] 
 async function findSetback(
   io: Io,
   suite: SuiteRun,
-  runs: readonly AskedRun[],
+  runs: readonly RequestedRun[],
   signal: AbortSignal,
 ): Promise<(Setback & { readonly run: Row }) | undefined> {
   const { lab, loaded, options, keepers = [] } = suite;
@@ -146,16 +154,16 @@ async function findSetback(
   while (requests.length > 0) {
     const settings = { parallel: options.jobs, bail: true, keepers, signal };
     const running = runMany(engine, jobBase(loaded), requests, settings);
-    const { rows, internalError, defects } = await whileSaying(io, 'checking earlier steps', running);
+    const { rows, internalError, defects } = await withStatusMessage(io, 'checking earlier steps', running);
     if (signal.aborted) return undefined;
     if (internalError !== undefined) throw faultOf(internalError, defects);
     recordRuns(suite, rows);
     const run = rows.find(({ verdict }) => verdict.status === 'fail');
     const setback = run && setbackOf(known, run);
     if (run?.verdict.status !== 'fail' || setback === undefined) return undefined;
-    const isUnbegun = isNotImplemented(run) || unbegunIn(run.verdict) !== undefined;
+    const isUnbegun = isNotImplemented(run) || unstartedWorkIn(run.verdict) !== undefined;
     if (!isUnbegun || setback.kind === 'regression') return { ...setback, run };
-    io.out(said(io, `Step ${setback.step.id} isn't written yet, so its tests are left out.`));
+    io.out(localize(io, `Step ${setback.step.id} isn't written yet, so its tests are left out.`));
     const done = new Set(rows.map(keyOf));
     requests = requests.filter((one) => !done.has(keyOf(one)) && !setback.step.tests.includes(one.test));
   }
@@ -164,8 +172,8 @@ async function findSetback(
 
 /** Puts a setback into words. */
 export function describeSetback(io: Io, { kind, run, step }: Setback): string {
-  if (kind === 'unfinished') return said(io, `An earlier step isn't finished: ${run.test} fails.`);
+  if (kind === 'unfinished') return localize(io, `An earlier step isn't finished: ${run.test} fails.`);
   return kind === 'regression'
-    ? said(io, `${run.test} passed before your edits, so one of them broke it.`)
-    : said(io, `The simpler test ${run.test}, from step ${step.id}, fails too.`);
+    ? localize(io, `${run.test} passed before your edits, so one of them broke it.`)
+    : localize(io, `The simpler test ${run.test}, from step ${step.id}, fails too.`);
 }

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import type { FoundStop } from '../../labs/documents.ts';
 import { findHandout } from '../../labs/handout-order.ts';
 import { designBlocks } from '../../labs/step-text.ts';
-import { said, type Io } from '../../terminal/io.ts';
+import { localize, type Io } from '../../terminal/io.ts';
 import { plainBlocks } from '../../terminal/markdown.ts';
 import { shortPath } from '../../terminal/shell.ts';
 
@@ -34,8 +34,10 @@ export function showAfterwards(io: Io, lab: LabInfo): void {
   const questions = placeOf(handout, /^## (Questions|问题)/);
   const argument = link && placeOf(join(dirname(handout), link), /^## Why it's correct/);
   if (questions)
-    io.out(said(io, `You have finished this lab. Check your understanding with its questions: ${questions}`));
-  if (argument) io.out(said(io, `Then read why our solution is correct: ${argument}`));
+    io.out(
+      localize(io, `You have finished this lab. Check your understanding with its questions: ${questions}`),
+    );
+  if (argument) io.out(localize(io, `Then read why our solution is correct: ${argument}`));
 }
 
 function placeOf(path: string, heading: RegExp): string | undefined {

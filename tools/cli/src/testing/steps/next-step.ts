@@ -1,7 +1,7 @@
 import { limitsPages } from '@lockstep/handouts/site-text';
 import type { Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { unbegunIn } from '@lockstep/test-harness/trace';
+import { unstartedWorkIn } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { assignedLab, labOfLayer } from '../../code/layers.ts';
@@ -11,14 +11,14 @@ import { findHandout, readSteps, showStep } from '../../labs/handout-order.ts';
 import { findStop } from '../../labs/documents.ts';
 import { offerMistakes } from '../../labs/choose-step.ts';
 import { fitted } from '../../terminal/fitted.ts';
-import { said, type Io } from '../../terminal/io.ts';
-import { whileSaying } from '../../terminal/progress.ts';
+import { localize, type Io } from '../../terminal/io.ts';
+import { withStatusMessage } from '../../terminal/progress.ts';
 import { nextCommand, shellWord, shortPath } from '../../terminal/shell.ts';
 import { adviseStep, earlierTests, type Advice, type Run } from './advised-step.ts';
-import { describeSetback, recheckUnbegun, runUnchosen } from './earlier-steps.ts';
+import { describeSetback, recheckUnstartedWork, runUnchosen } from './earlier-steps.ts';
 import { recordRuns } from './record.ts';
 import { replayOfRun, stepCommand, type SuiteRun } from '../plan/prepare.ts';
-import type { Tested } from '../results/results.ts';
+import type { SuiteOutcome } from '../results/results.ts';
 
 export { nextStep, stepOfFailure } from './advised-step.ts';
 
@@ -26,11 +26,11 @@ export { nextStep, stepOfFailure } from './advised-step.ts';
  * Names the first unfinished step of the handout, and the help for its failures. Returns true if that step comes
  * before the failure whose report was printed.
  */
-export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal): Promise<boolean> {
+export async function showNextStep(io: Io, tested: SuiteOutcome, signal: AbortSignal): Promise<boolean> {
   const { suite, rows, report, failing } = tested;
   const { lab, options } = suite;
-  if (await showUnwrittenLayer(io, tested)) return true;
-  const shown = failing[0] && (await recheckUnbegun(tested, failing[0], signal));
+  if (await showUnimplementedLayer(io, tested)) return true;
+  const shown = failing[0] && (await recheckUnstartedWork(tested, failing[0], signal));
   const [steps, passed, hasChosenStep] = [
     readSteps(lab),
     progressOfCode(suite).passed.steps,
@@ -38,7 +38,7 @@ export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal):
   ];
   const findings = { lab, steps, results: report.tests, runs: rows, shown, passed, hasChosenStep };
   const checking = runUnchosen(tested, earlierTests(findings), signal);
-  const more = await whileSaying(io, 'checking earlier steps', checking);
+  const more = await withStatusMessage(io, 'checking earlier steps', checking);
   if (signal.aborted) return false;
   // A step that an edit has broken loses its tick, and regains it with the repair.
   const ticked = steps.filter(({ id }) => passed.includes(id)).flatMap(({ tests }) => tests);
@@ -52,13 +52,16 @@ export async function showNextStep(io: Io, tested: Tested, signal: AbortSignal):
 }
 
 /** If the runs only failed at a stub in a lower layer, says to finish that lab first, and returns true. */
-export async function showUnwrittenLayer(io: Io, { suite, rows, failing }: Tested): Promise<boolean> {
+export async function showUnimplementedLayer(
+  io: Io,
+  { suite, rows, failing }: SuiteOutcome,
+): Promise<boolean> {
   const layer = failing.length === 0 ? rows.flatMap((row) => unwrittenLayers(suite, row))[0] : undefined;
   if (layer === undefined) return false;
   const labs = await usableLabs();
   const { id } = labOfLayer(labs, assignedLab(labs, suite.lab, layer.lab), layer.path);
   const command = nextCommand(io, `test ${id} --impl ${shellWord(layer.path)}`);
-  io.out(said(io, `The unwritten code is in a lower layer. Finish that lab first: ${command}`));
+  io.out(localize(io, `The unwritten code is in a lower layer. Finish that lab first: ${command}`));
   return true;
 }
 
@@ -83,7 +86,8 @@ function showDirections(io: Io, suite: SuiteRun, { setback, step, isFirst }: Adv
   // If the failing step has passed before, the learner is further along.
   if (step === undefined || (step === setback?.step && !isFirst)) return;
   const named = readSteps(lab, io.page?.tag).find(({ id }) => id === step.id) ?? step;
-  if (io.hasKeys === true) return io.out(fitted(io, said(io, `Work on step ${named.id}, "${named.title}".`)));
+  if (io.hasKeys === true)
+    return io.out(fitted(io, localize(io, `Work on step ${named.id}, "${named.title}".`)));
   showStep(io, lab, named, {
     command: isFirst ? stepCommand(io, suite, step.id) : undefined,
     isStop: findStop(io, options.impl ?? '', step.id) !== undefined,
@@ -93,9 +97,9 @@ function showDirections(io: Io, suite: SuiteRun, { setback, step, isFirst }: Adv
 function offerHelp(io: Io, { lab }: SuiteRun, step: Step | undefined, { verdict }: Run): void {
   if (verdict.status === 'pass') return;
   const limits = verdict.kind === 'budget' ? findLimits(io, lab) : undefined;
-  if (limits !== undefined) io.out(said(io, `The limits of this lab are in ${shortPath(limits)}.`));
+  if (limits !== undefined) io.out(localize(io, `The limits of this lab are in ${shortPath(limits)}.`));
   // A student who hasn't written the step yet isn't stuck.
-  if (step === undefined || unbegunIn(verdict) !== undefined || io.hasKeys === true) return;
+  if (step === undefined || unstartedWorkIn(verdict) !== undefined || io.hasKeys === true) return;
   offerMistakes(io, lab, step.id, [step]);
 }
 

@@ -1,15 +1,21 @@
 /* Turns a command's runs into the stored runs from which a learner's progress follows. */
 import { COUNTING_SEEDS, testsToCheck } from '@lockstep/handouts/progress';
-import { engine, firstViolation, homeSeed, isVoid, jobBase, runMany } from '@lockstep/runs';
+import { engine, firstViolation, localSeed, isVoid, jobBase, runMany } from '@lockstep/runs';
 import type { Row, TestInfo } from '@lockstep/test-harness/runner';
-import { unbegunIn } from '@lockstep/test-harness/trace';
-import { planOf, progressOfCode, storeResults, type Built, type Result } from '../../code/progress.ts';
+import { unstartedWorkIn } from '@lockstep/test-harness/trace';
+import {
+  planOf,
+  progressOfCode,
+  storeResults,
+  type BuiltSolution,
+  type Result,
+} from '../../code/progress.ts';
 import { allTests } from '../../labs/choose.ts';
 import type { TestRequest } from '../plan/prepare.ts';
-import type { Tested } from '../results/results.ts';
+import type { SuiteOutcome } from '../results/results.ts';
 
 /** The seeds with which a test must pass to count toward its step. */
-const USUAL_SEEDS = Array.from({ length: COUNTING_SEEDS }, (_, i) => homeSeed(i));
+const USUAL_SEEDS = Array.from({ length: COUNTING_SEEDS }, (_, i) => localSeed(i));
 
 /** The seed that rechecks an earlier step. Every pass has tried it, so a failure proves that an edit broke the test. */
 export const FIRST_SEED = '1';
@@ -32,7 +38,11 @@ export function withUsualSeeds(options: TestRequest): TestRequest {
  *
  * @param failures further runs that have failed, such as known failures.
  */
-export function recordRuns(built: Built, rows: readonly Row[], failures: readonly Failed[] = []): void {
+export function recordRuns(
+  built: BuiltSolution,
+  rows: readonly Row[],
+  failures: readonly Failed[] = [],
+): void {
   const results = allTests(built.lab).flatMap((test) => {
     const own = rows.filter((row) => row.test === test.id);
     const all = [...own, ...failures.filter((run) => run.test === test.id)];
@@ -43,7 +53,7 @@ export function recordRuns(built: Built, rows: readonly Row[], failures: readonl
 
 /** Stores the outcome of a suite. If a step then lacks only the ungraded first steps, runs those too. */
 export async function recordTested(
-  { suite, rows, report }: Pick<Tested, 'suite' | 'rows' | 'report'>,
+  { suite, rows, report }: Pick<SuiteOutcome, 'suite' | 'rows' | 'report'>,
   signal: AbortSignal,
 ): Promise<void> {
   const { lab, loaded, options, keepers = [] } = suite;
@@ -65,7 +75,7 @@ export async function recordTested(
 function failureOf(test: TestInfo, runs: readonly Failed[]): Result | undefined {
   const { seed = '', verdict } = runs.find((run) => run.verdict.status === 'fail') ?? {};
   if (verdict?.status !== 'fail') return undefined;
-  const isUnbegun = verdict.notImplemented === true || unbegunIn(verdict) !== undefined;
+  const isUnbegun = verdict.notImplemented === true || unstartedWorkIn(verdict) !== undefined;
   return { test: test.id, status: 'fail', seeds: 1, seed, violation: firstViolation(test, runs), isUnbegun };
 }
 

@@ -13,16 +13,16 @@ import { plannedSteps, planOf, progressOfCode } from '../../code/progress.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { fitted } from '../../terminal/fitted.ts';
 import { faultOf } from '../../terminal/internal-error.ts';
-import { said, type Io } from '../../terminal/io.ts';
-import { whileSaying } from '../../terminal/progress.ts';
+import { localize, type Io } from '../../terminal/io.ts';
+import { withStatusMessage } from '../../terminal/progress.ts';
 import { prepareSuite, type SuiteRun } from '../plan/prepare.ts';
 import { atStep, beginStep, type Move } from './advance.ts';
 import { explainPass, showAfterwards } from './milestones.ts';
 import { FIRST_SEED, recordRuns } from './record.ts';
-import { hasOpenFailure, tryStep, type Trying } from './try-step.ts';
+import { hasOpenFailure, tryStep, type StepContext } from './try-step.ts';
 
 /** Finds the learner's step, and prints it. Returns `undefined` if it's interrupted. */
-export async function resume(io: Io, trying: Trying): Promise<Move | undefined> {
+export async function resume(io: Io, trying: StepContext): Promise<Move | undefined> {
   const { labs, lab, options, signal } = trying;
   const steps = plannedSteps(lab, io.page?.tag).filter(({ tests }) => tests.length > 0);
   const [first] = steps;
@@ -35,14 +35,16 @@ export async function resume(io: Io, trying: Trying): Promise<Move | undefined> 
   if (latest !== undefined) explainPass(io, lab, [latest]);
   const step = nextWithTests(suite, steps);
   if (step === undefined) {
-    io.out(said(io, 'Every step is done, so this watch tests the whole lab.'));
+    io.out(localize(io, 'Every step is done, so this watch tests the whole lab.'));
     showAfterwards(io, lab);
     const { advance: _, ...whole } = options;
     return { options: whole, action: 'test' };
   }
   const progress = progressOfCode(suite);
   const [done, all] = [progress.done.steps.length, progress.steps.size];
-  io.out(fitted(io, said(io, `You are at step ${step.id}, "${step.title}". Steps done: ${done} of ${all}.`)));
+  io.out(
+    fitted(io, localize(io, `You are at step ${step.id}, "${step.title}". Steps done: ${done} of ${all}.`)),
+  );
   if (hasOpenFailure(suite, step)) return { options: atStep(options, step), action: 'test' };
   const move = await beginStep(io, suite, step);
   // The step has just been tried.
@@ -52,7 +54,7 @@ export async function resume(io: Io, trying: Trying): Promise<Move | undefined> 
 /** The code may have changed while no watch ran, even back to an older version. */
 async function recheckPassed(
   io: Io,
-  { lab, options, keepers, signal }: Trying,
+  { lab, options, keepers, signal }: StepContext,
   suite: SuiteRun,
 ): Promise<void> {
   const [plan, progress] = [planOf(lab), progressOfCode(suite)];
@@ -69,7 +71,7 @@ async function recheckPassed(
     keepers,
     signal,
   });
-  const { rows, internalError, defects } = await whileSaying(io, 'checking earlier steps', running);
+  const { rows, internalError, defects } = await withStatusMessage(io, 'checking earlier steps', running);
   if (signal.aborted) return;
   if (internalError !== undefined) throw faultOf(internalError, defects);
   recordRuns(suite, rows);
@@ -78,7 +80,7 @@ async function recheckPassed(
 /** Tries step after step until one doesn't pass. Returns the last one that did. */
 async function catchUp(
   io: Io,
-  trying: Trying,
+  trying: StepContext,
   suite: SuiteRun,
   steps: readonly Step[],
 ): Promise<Step | undefined> {

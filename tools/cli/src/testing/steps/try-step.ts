@@ -7,15 +7,15 @@ import { knownFailures } from '../../code/known-failures.ts';
 import { planOf, progressOfCode } from '../../code/progress.ts';
 import { fitted } from '../../terminal/fitted.ts';
 import { faultOf } from '../../terminal/internal-error.ts';
-import { said, type Io } from '../../terminal/io.ts';
-import { whileSaying } from '../../terminal/progress.ts';
+import { localize, type Io } from '../../terminal/io.ts';
+import { withStatusMessage } from '../../terminal/progress.ts';
 import { prepareSuite, type SuiteRun, type TestRequest } from '../plan/prepare.ts';
 import { replacingVoidRuns, runsOf } from '../running/run-suite.ts';
 import { atStep } from './advance.ts';
 import { FIRST_SEED, recordRuns, withUsualSeeds } from './record.ts';
 
 /** What a step is tried with. */
-export interface Trying {
+export interface StepContext {
   readonly labs: readonly LabInfo[];
   readonly lab: LabInfo;
   readonly options: TestRequest;
@@ -24,10 +24,10 @@ export interface Trying {
 }
 
 /** Returns true if the step is done, and then says so. */
-export async function tryStep(io: Io, trying: Trying, step: Step): Promise<boolean> {
-  const isDone = await whileSaying(io, `trying step ${step.id}`, runQuietly(trying, step));
+export async function tryStep(io: Io, trying: StepContext, step: Step): Promise<boolean> {
+  const isDone = await withStatusMessage(io, `trying step ${step.id}`, runQuietly(trying, step));
   if (!isDone || trying.signal.aborted) return false;
-  io.out(io.colors.green(fitted(io, said(io, `Step ${step.id} passes: ${step.title}`))));
+  io.out(io.colors.green(fitted(io, localize(io, `Step ${step.id} passes: ${step.title}`))));
   return true;
 }
 
@@ -40,7 +40,10 @@ export function hasOpenFailure(suite: SuiteRun, { id, tests }: Step): boolean {
 }
 
 /** Runs a step's tests and those that it builds on, until one fails. Returns true if the step is done. */
-async function runQuietly({ labs, lab, options, keepers, signal }: Trying, step: Step): Promise<boolean> {
+async function runQuietly(
+  { labs, lab, options, keepers, signal }: StepContext,
+  step: Step,
+): Promise<boolean> {
   const suite = await prepareSuite(labs, lab, { ...withUsualSeeds(atStep(options, step)), bail: true });
   const ignore = (): void => undefined;
   const awaitRuns = replacingVoidRuns(suite, runsOf(suite, keepers, signal), signal, ignore);

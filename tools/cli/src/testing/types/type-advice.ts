@@ -4,8 +4,8 @@ import { resolve } from 'node:path';
 import { readWork } from '../../code/build-work.ts';
 import { withPaths } from '../../code/cited-files.ts';
 import { codeRow } from '../../failures/code-frame.ts';
-import { said, type Io } from '../../terminal/io.ts';
-import { whileSaying } from '../../terminal/progress.ts';
+import { localize, type Io } from '../../terminal/io.ts';
+import { withStatusMessage } from '../../terminal/progress.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { count } from '../../terminal/table.ts';
 import type { SuiteRun } from '../plan/prepare.ts';
@@ -23,7 +23,7 @@ export function startTypeCheck(
   if (impl === undefined || loaded.lab.dialect !== undefined) return () => Promise.resolve();
   const checking = typeErrors(impl, lab, signal, due);
   return async (hasFailed) => {
-    const errors = await whileSaying(io, 'checking types', checking);
+    const errors = await withStatusMessage(io, 'checking types', checking);
     if (errors.length === 0) return;
     const read = await readWork(impl, lab);
     const files = read.ok ? [...read.sources.files].map(([path, text]) => ({ path, text })) : [];
@@ -39,12 +39,13 @@ export function startTypeCheck(
 
 function list(io: Io, title: string, errors: readonly string[], index: LineIndex, folder: string): void {
   if (errors.length === 0) return;
-  io.err(io.errColors.yellow(said(io, title)));
+  io.err(io.errColors.yellow(localize(io, title)));
   for (const error of errors.slice(0, MAX_TYPE_ERRORS)) {
     io.err(`  ${visibleText(withPaths(error, [folder]))}`);
     const [, file = '', line] = /^(.+?):(\d+):\d+: /.exec(error) ?? [];
     const id = index.idOf({ file, line: Number(line) });
     if (index.textOf(id) !== '') io.err(io.errColors.cyan(codeRow(io, index, id)));
   }
-  if (errors.length > MAX_TYPE_ERRORS) io.err(said(io, `  … and ${errors.length - MAX_TYPE_ERRORS} more`));
+  if (errors.length > MAX_TYPE_ERRORS)
+    io.err(localize(io, `  … and ${errors.length - MAX_TYPE_ERRORS} more`));
 }

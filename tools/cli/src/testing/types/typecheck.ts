@@ -1,6 +1,6 @@
 import { API_FOLDER } from '@lockstep/handouts/files';
 import { digestSources, hasOldDecorators } from '@lockstep/test-harness/load';
-import { bundleOf, keepNote, readNote, type Program } from '@lockstep/test-harness/programs';
+import { bundleOf, writeCachedJson, readCachedJson, type Program } from '@lockstep/test-harness/programs';
 import {
   ChildKeeper,
   dependencyFolder,
@@ -52,10 +52,10 @@ export async function typeErrors(
   const manifest = readFileSync(join(compiler, 'package.json'), 'utf8');
   const inputs = { request: JSON.stringify(request), manifest };
   const note = `type-errors-${digestSources(Object.entries(inputs))}`;
-  const before = readNote(note, (data) => data as string[]);
+  const before = readCachedJson(note, (data) => data as string[]);
   if (before !== undefined) return before;
   const errors = (await check(compiler, request, signal))?.map(sentenceOf);
-  if (errors !== undefined) keepNote(note, errors);
+  if (errors !== undefined) writeCachedJson(note, errors);
   return errors ?? [];
 }
 

@@ -14,8 +14,8 @@ import { vocabulary } from '../../run/vocabulary.ts';
 import { yearNamed } from '../../years.ts';
 import { noCrash, NOT_IMPLEMENTED, unsupported } from '../../run/judging.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
-import { namingBlanks, withoutSnapshots } from '../../run/unbegun.ts';
-import { loseMessagesAsInYear, underRule } from '../../run/under-rule.ts';
+import { withStubHints, withoutSnapshots } from '../../run/unstarted-work.ts';
+import { loseMessagesAsInYear, withFailureRule } from '../../run/under-rule.ts';
 import { say } from '../../run/words.ts';
 import { checkBasics, checkFirstPuts } from './basics.ts';
 import { Clerks } from './clerks.ts';
@@ -86,7 +86,7 @@ export function adapt(lab: KvLab): KvLab {
       return new Promise(() => undefined);
     },
   };
-  return withDoubts(withOwnFiles(withRaceJudge(namingPauses(namingBlanks(adapted))), packageOf));
+  return withDoubts(withOwnFiles(withRaceJudge(namingPauses(withStubHints(adapted))), packageOf));
 }
 
 function replicatedLab(lab: KvLab): KvLab {
@@ -159,7 +159,7 @@ function adaptTest(test: Test<Cluster>): Test<Cluster> {
     ...adaptWorld({ ...test, settings: { ...test.settings, isTimed: timed !== undefined } }),
     world: (plan) => adaptWorld(test.world?.(plan) ?? {}),
   };
-  return underRule<Driver, Cluster>(ours, {
+  return withFailureRule<Driver, Cluster>(ours, {
     rules,
     current: () => run,
     checkBasics: (world, needs) => checkBasics(new CourseCluster(world, run, true), run, needs),
@@ -189,7 +189,7 @@ function isCutShort({ phrase }: Violation, nowMs: number): boolean {
 
 function rsmTest({ script, maxLogBytes, ...described }: RsmTest): Test<Cluster> {
   const settings = { hasCounter: true, clients: 0, ...(maxLogBytes && { maxLogBytes }) };
-  return underRule<Driver, Cluster>(
+  return withFailureRule<Driver, Cluster>(
     { ...described, points: 0, servers: 3, settings, network: () => labrpc(), run: unsupported },
     {
       rules,

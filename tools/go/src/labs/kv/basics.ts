@@ -1,7 +1,7 @@
 import type { Cluster } from '@lockstep/lab-kv/cluster';
 import { labrpc } from '@lockstep/test-harness/faults';
-import type { Ability } from '../../rules.ts';
-import { savedOn } from '../../run/judging.ts';
+import type { Capability } from '../../rules.ts';
+import { persistedStateOf } from '../../run/judging.ts';
 import { broken } from '../../run/words.ts';
 import { describeCall, MAYBE } from './clerks.ts';
 import { checkSizes, TRIM_MS } from './limits.ts';
@@ -26,7 +26,7 @@ export async function checkFirstPuts(cluster: Cluster, run: StoreRun): Promise<v
 }
 
 /** Fails unless the store has this ability on a reliable network. The judges check the answers. */
-export async function checkBasics(cluster: Cluster, run: StoreRun, needs: Ability): Promise<void> {
+export async function checkBasics(cluster: Cluster, run: StoreRun, needs: Capability): Promise<void> {
   const { world, servers } = cluster;
   const write = (count: number): Promise<void> =>
     cluster.run(cluster.client(0), 'puts without faults', async (machine) => {
@@ -40,7 +40,7 @@ export async function checkBasics(cluster: Cluster, run: StoreRun, needs: Abilit
   if (needs === 'snapshot' && world.settings['maxLogBytes'] !== undefined && !run.hasCompacted) {
     await write(PUTS);
     const node = await cluster.waitForLeader();
-    await world.until(() => savedOn(run, node).snapshot !== '', {
+    await world.until(() => persistedStateOf(run, node).snapshot !== '', {
       withinMs: TRIM_MS,
       violation: () => broken('snapshot kept/never', { node }, { kind: 'budget' }),
     });

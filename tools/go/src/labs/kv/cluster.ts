@@ -1,9 +1,9 @@
 import type { Driver } from '@lockstep/lab-kv/boot';
-import { Cluster, type Begun } from '@lockstep/lab-kv/cluster';
+import { Cluster, type StartedTask } from '@lockstep/lab-kv/cluster';
 import type { Sentence } from '@lockstep/sentences';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
-import { advise, overriding } from '../../run/judging.ts';
+import { advise, withOverriddenMembers } from '../../run/judging.ts';
 import { timeLeft } from '../../run/time-limit.ts';
 import { broken } from '../../run/words.ts';
 import type { StoreRun } from './run.ts';
@@ -28,7 +28,11 @@ export class CourseCluster extends Cluster {
   }
 
   /** Waits for as long as operations keep returning. */
-  override async ended(tasks: readonly Begun[], _withinMs: number, why: string | Sentence): Promise<void> {
+  override async ended(
+    tasks: readonly StartedTask[],
+    _withinMs: number,
+    why: string | Sentence,
+  ): Promise<void> {
     const stallMs = (): number =>
       this.state.isLenient?.() === false ? timeLeft(this.world, STALL_MS) : STALL_MS;
     for (let limitMs = SLOW_MS; ;) {
@@ -45,7 +49,7 @@ export class CourseCluster extends Cluster {
   }
 
   /** MIT lets a clerk wait for a leader that is cut off, so no server stays away. */
-  override async recover(tasks: readonly Begun[]): Promise<void> {
+  override async recover(tasks: readonly StartedTask[]): Promise<void> {
     await this.quiet();
     await this.ended(tasks, SLOW_MS, 'all faults had been healed');
   }
@@ -58,7 +62,11 @@ export class CourseCluster extends Cluster {
 
 /** Adds MIT's deadline to the test of a minority, whose script waits for the first client only after the partition. */
 export class MinorityCluster extends CourseCluster {
-  override async ended(tasks: readonly Begun[], withinMs: number, why: string | Sentence): Promise<void> {
+  override async ended(
+    tasks: readonly StartedTask[],
+    withinMs: number,
+    why: string | Sentence,
+  ): Promise<void> {
     const { answers } = this.state;
     const lead = { kind: 'stall', sinceMs: this.world.now, waiting: [this.client(0)] };
     if (tasks[0]?.client === this.client(0))
@@ -71,8 +79,10 @@ export class MinorityCluster extends CourseCluster {
 }
 
 function likeTheCourse(world: ScriptWorld<Driver>): ScriptWorld<Driver> {
-  const network = overriding(world.network, { use: (model) => world.network.use(withoutCopies(model)) });
-  return overriding(world, {
+  const network = withOverriddenMembers(world.network, {
+    use: (model) => world.network.use(withoutCopies(model)),
+  });
+  return withOverriddenMembers(world, {
     network,
     bound: () => undefined,
     event: (nodes, { keeps, ...awaited }) =>

@@ -25,7 +25,7 @@ import type {
   FailedRun,
   Finding,
   Operation,
-  Sent,
+  SentFact,
   Stamp,
 } from '@lockstep/test-harness/explain';
 import { GO, say } from '../../run/words.ts';
@@ -134,7 +134,7 @@ function needlessMaybe(run: FailedRun): Finding[] {
 }
 
 /** The clerk is done with these calls, so none counts as in flight, however close to the end of the run it was. */
-function describeAnswers(run: FailedRun, calls: readonly Sent[]): Evidence[] {
+function describeAnswers(run: FailedRun, calls: readonly SentFact[]): Evidence[] {
   return outcomesOf({ ...run, endMs: Infinity }, calls);
 }
 

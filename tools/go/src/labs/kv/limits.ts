@@ -3,7 +3,7 @@ import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '@lockstep/lab-kv/cluster';
 import type { KvSettings } from '@lockstep/lab-kv/settings';
 import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
-import { savedOn } from '../../run/judging.ts';
+import { persistedStateOf } from '../../run/judging.ts';
 import { savedBytes } from '../../run/gob-size.ts';
 import { TEST_LIMIT_MS } from '../../run/time-limit.ts';
 import { broken } from '../../run/words.ts';
@@ -25,7 +25,7 @@ const PUTS = 300;
 const VALUE_BYTES = 500;
 /** The time that a server gets to catch up and take a snapshot. */
 export const TRIM_MS = 5000;
-const LOOK_MS = 100;
+const POLL_MS = 100;
 
 /** Times sequential puts. Unlike the lab's own test, it starts the clock once the clerk has found the leader. */
 export async function checkSpeed(cluster: Cluster, run: StoreRun): Promise<void> {
@@ -77,7 +77,7 @@ export async function useOneKey(cluster: Cluster, run: StoreRun): Promise<void> 
       const sinceMs = machine.now;
       await (i % 2 === 0 ? clerk.put('k1', i % 4 === 0 ? '0' : '1') : clerk.get('k1'));
       totalMs += machine.now - sinceMs;
-      for (const untilMs = machine.now + TRIM_MS; isTooLarge(); await machine.sleep(LOOK_MS))
+      for (const untilMs = machine.now + TRIM_MS; isTooLarge(); await machine.sleep(POLL_MS))
         if (machine.now >= untilMs) return;
     }
   });
@@ -127,11 +127,11 @@ export async function checkLog(
   hasSnapshots: boolean,
   hasLargeSnapshot = false,
 ): Promise<void> {
-  if (!hasSnapshots && savedOn(run, node).snapshot !== '')
+  if (!hasSnapshots && persistedStateOf(run, node).snapshot !== '')
     world.fail(broken('snapshot size/unwanted', { node }, { kind: 'budget' }));
   const limit = logLimit(run);
   const bytes = (): number => {
-    const { state } = savedOn(run, node);
+    const { state } = persistedStateOf(run, node);
     return Math.round(
       Math.max(savedBytes(run.servers.get(node), 'state'), hasLargeSnapshot ? largestValue(state) : 0),
     );
@@ -139,7 +139,7 @@ export async function checkLog(
   const violation = (): Violation =>
     broken('log size/large', { node, bytes: bytes(), limit, max: MAX_RAFT_STATE }, { kind: 'budget' });
   if (hasSnapshots)
-    await world.until(() => bytes() <= limit, { withinMs: TRIM_MS, everyMs: LOOK_MS, violation });
+    await world.until(() => bytes() <= limit, { withinMs: TRIM_MS, everyMs: POLL_MS, violation });
 }
 
 /**

@@ -10,7 +10,7 @@ import { identityOf } from '../../run/judging.ts';
 import { explainJob } from './explain.ts';
 import { drawFault, type DrawnFault } from './faults.ts';
 import { COORDINATOR, Job, type Setup, type World } from './job.ts';
-import type { Seen } from './steps.ts';
+import type { JobObservation } from './steps.ts';
 import { PARTS, type TestName } from './parts.ts';
 import { SCRIPTS } from './scripts.ts';
 import { say } from './words.ts';
@@ -25,8 +25,8 @@ const LIMITS = {
 let job: Job | undefined;
 
 /** Adapts the lab. */
-export function adapt(lab: Lab): Lab<BootContext<Seen>, World, Seen> {
-  const adapted: Lab<BootContext<Seen>, World, Seen> = {
+export function adapt(lab: Lab): Lab<BootContext<JobObservation>, World, JobObservation> {
+  const adapted: Lab<BootContext<JobObservation>, World, JobObservation> = {
     ...identityOf(lab),
     parts: PARTS.map((part) => ({ ...part, tests: part.tests.map(withScript) })),
     serverName: (index) => `w${index + 1}`,

@@ -3,7 +3,7 @@ import { ERRNO, unlessFailing } from '../../files/file-system.ts';
 import { fromPayload, signatureOf, toPayload, type Handlers, type Service } from '../../run/handlers.ts';
 import { INPUT } from '../../run/protocol.ts';
 import { quoted } from './steps.ts';
-import type { Process, Question } from './process.ts';
+import type { Process, GuestRequest } from './process.ts';
 import { say } from './words.ts';
 
 /** net/rpc has no timeout. */
@@ -33,7 +33,7 @@ export class Calls {
   }
 
   /** Handles a message from guest/net. */
-  ask(topic: string, question: Question): void {
+  ask(topic: string, question: GuestRequest): void {
     const { id, subject, data } = question;
     const { job } = this.#process;
     switch (topic) {
@@ -71,11 +71,11 @@ export class Calls {
   }
 
   /** All processes are on one machine, so only the port of a TCP address matters. */
-  #addressOf({ subject, data }: Question): string {
+  #addressOf({ subject, data }: GuestRequest): string {
     return subject === 'unix' ? posix.resolve(this.#process.command.folder, data) : data.replace(/^.*:/, ':');
   }
 
-  #listen(question: Question): void {
+  #listen(question: GuestRequest): void {
     const { listeners, folder } = this.#process.job;
     const isUnix = question.subject === 'unix';
     const address = this.#addressOf(question).replace(/^:0?$/, `:${40_000 + listeners.size}`);
@@ -88,7 +88,7 @@ export class Calls {
     question.answer({ data: isUnix ? question.data : address });
   }
 
-  #dial(question: Question): void {
+  #dial(question: GuestRequest): void {
     const { listeners, folder } = this.#process.job;
     const address = this.#addressOf(question);
     const listener = listeners.get(address);
@@ -101,7 +101,7 @@ export class Calls {
     );
   }
 
-  #register({ subject: name, data }: Question): void {
+  #register({ subject: name, data }: GuestRequest): void {
     const signature = signatureOf(data);
     this.#handlers.set(name, signature);
     this.#service[name] = (payload) =>
@@ -122,7 +122,7 @@ export class Calls {
       });
   }
 
-  #call(question: Question): void {
+  #call(question: GuestRequest): void {
     const process = this.#process;
     const { lines, data } = question;
     const [method = '', shape = '', pid] = question.subject.split('\t');

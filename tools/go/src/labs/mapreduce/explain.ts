@@ -6,18 +6,18 @@
  * - For a job that never ends, we look for the task that was never finished: `explain/tasks.ts`.
  */
 import { contains, factsOf, leadOf, observationsOf, outcomesOf } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Sent } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, SentFact } from '@lockstep/test-harness/explain';
 import { CLOSED } from './calls.ts';
 import {
   callBefore,
   callRow,
-  deedRow,
-  deedsOf,
+  actionRow,
+  actionsOf,
   halfwayMs,
   isFailure,
   isMapOrReduce,
-} from './explain/deeds.ts';
-import type { Deed, Run } from './explain/deeds.ts';
+} from './explain/actions.ts';
+import type { ObservedAction, Run } from './explain/actions.ts';
 import { explainKey, wrongMap, wrongReduce } from './explain/keys.ts';
 import { abandonedTask, stuckTask } from './explain/tasks.ts';
 import { COORDINATOR } from './job.ts';
@@ -25,7 +25,7 @@ import type { WrongKey } from './steps.ts';
 import { isAbout, say } from './words.ts';
 
 /** How many calls of Map or Reduce a report lists to show that they didn't overlap. */
-const MOST_CALLS = 4;
+const MAX_CALLS = 4;
 
 /** Explains the failure of a run's last job. */
 export function explainJob(whole: Run): Finding[] {
@@ -73,32 +73,32 @@ function causeOfWrongKey(run: Run, key: WrongKey): Finding[] {
 
 /** Explains a phase whose tasks didn't run in parallel. `step` is Map or Reduce. */
 function serialPhase(run: Run, step: unknown): Finding {
-  const calls = deedsOf(run).filter((deed) => isMapOrReduce(deed) && deed.seen.step === step);
-  return idleWorker(run, calls) ?? { evidence: calls.slice(0, MOST_CALLS).map(deedRow) };
+  const calls = actionsOf(run).filter((deed) => isMapOrReduce(deed) && deed.seen.step === step);
+  return idleWorker(run, calls) ?? { evidence: calls.slice(0, MAX_CALLS).map(actionRow) };
 }
 
 /** If one worker made all of a phase's calls, shows what the other did instead. */
-function idleWorker(run: Run, calls: readonly Deed[]): Finding | undefined {
+function idleWorker(run: Run, calls: readonly ObservedAction[]): Finding | undefined {
   const first = calls[0];
   const last = calls.at(-1);
   if (first === undefined || last === undefined) return undefined;
   const busyWorker = first.node;
   if (calls.some(({ node }) => node !== busyWorker)) return undefined;
 
-  const isByIdleWorker = ({ node, atMs }: Deed | Sent): boolean =>
+  const isByIdleWorker = ({ node, atMs }: ObservedAction | SentFact): boolean =>
     node !== busyWorker && node !== COORDINATOR && atMs < last.atMs;
   const request = factsOf(run, 'sent').findLast(isByIdleWorker);
-  const exit = deedsOf(run).find((deed) => isByIdleWorker(deed) && deed.seen.step === 'exit');
+  const exit = actionsOf(run).find((deed) => isByIdleWorker(deed) && deed.seen.step === 'exit');
   const secondToLast = calls.at(-2) ?? last;
   const requestRow = request && describeIdleRequest(request, secondToLast.atMs, last.atMs);
   return {
     summary: say('one worker', { node: busyWorker, name: first.seen.step }),
-    evidence: [callBefore(run, first), deedRow(first), requestRow, exit && deedRow(exit)],
+    evidence: [callBefore(run, first), actionRow(first), requestRow, exit && actionRow(exit)],
   };
 }
 
 /** If a request got no reply while the busy worker went from one task to the next, the coordinator was holding it. */
-function describeIdleRequest(request: Sent, taskMs: number, nextTaskMs: number): Evidence {
+function describeIdleRequest(request: SentFact, taskMs: number, nextTaskMs: number): Evidence {
   const repliedMs = request.reply?.atMs ?? Infinity;
   const wasHeld = request.atMs < taskMs && repliedMs > nextTaskMs;
   if (!wasHeld) return callRow(request);
@@ -106,17 +106,17 @@ function describeIdleRequest(request: Sent, taskMs: number, nextTaskMs: number):
 }
 
 function lastFileOperations(run: Run): Finding {
-  const operations = deedsOf(run).filter(({ seen }) => seen.path);
-  return { evidence: operations.slice(-2).map(deedRow) };
+  const operations = actionsOf(run).filter(({ seen }) => seen.path);
+  return { evidence: operations.slice(-2).map(actionRow) };
 }
 
 /** Shows the first two calls for the input or key that was processed most often, each with its assignment. */
 function mostRepeatedWork(run: Run): Finding {
-  const calls = deedsOf(run).filter(isMapOrReduce);
+  const calls = actionsOf(run).filter(isMapOrReduce);
   const bySubject = Map.groupBy(calls, ({ seen }) => seen.subject);
   const [mostRepeated = []] = [...bySubject.values()].sort((a, b) => b.length - a.length);
   const firstTwo = mostRepeated.slice(0, 2);
-  return { evidence: firstTwo.flatMap((call) => [callBefore(run, call), deedRow(call)]) };
+  return { evidence: firstTwo.flatMap((call) => [callBefore(run, call), actionRow(call)]) };
 }
 
 function warningsOf(run: Run): Finding {
@@ -125,7 +125,7 @@ function warningsOf(run: Run): Finding {
 
 /** Finds the first process that failed or exited before the job was over. */
 function earlyExit(run: Run, key: WrongKey | undefined): Finding[] {
-  const exits = deedsOf(run).filter(({ seen }) => seen.step === 'exit');
+  const exits = actionsOf(run).filter(({ seen }) => seen.step === 'exit');
   // Once the coordinator is gone, a worker is free to fail.
   const overMs = exits.find(({ node }) => node === COORDINATOR)?.atMs ?? Infinity;
   const failure = exits.find((deed) => deed.atMs <= overMs && isFailure(deed));
@@ -139,7 +139,7 @@ function earlyExit(run: Run, key: WrongKey | undefined): Finding[] {
   if (exit.atMs >= damagedMs && run.violation.kind !== 'liveness') return [];
   const summary = say('ended early', { node: exit.node, what: exit.seen.text });
   const wrong = { title: failure === undefined ? 'early exit' : 'a process failed', at: exit };
-  return [{ summary, evidence: [callBefore(run, exit), deedRow(exit)], wrong }];
+  return [{ summary, evidence: [callBefore(run, exit), actionRow(exit)], wrong }];
 }
 
 /** Shows how the job ended, or what its processes were doing when time ran out. */
@@ -147,19 +147,19 @@ function describeEnd(run: Run): Finding {
   const isStuck = run.violation.kind === 'liveness';
   const calls = isStuck ? lastCalls(run) : [];
   const lastStep = isStuck ? 'exit' : 'done';
-  const last = deedsOf(run).findLast(({ seen }) => seen.step === lastStep);
-  return { evidence: [...lateReport(run), ...calls, last && deedRow(last)] };
+  const last = actionsOf(run).findLast(({ seen }) => seen.step === lastStep);
+  return { evidence: [...lateReport(run), ...calls, last && actionRow(last)] };
 }
 
 /** Shows the first RPC of the last worker that was stopped and resumed. A coordinator may take it for a current one. */
 function lateReport(run: Run): Evidence[] {
-  const deeds = deedsOf(run);
+  const deeds = actionsOf(run);
   const resume = deeds.findLast(({ seen }) => seen.step === 'resume');
   if (resume === undefined) return [];
   const stop = deeds.findLast(({ seen }) => seen.step === 'stop' && seen.pid === resume.seen.pid);
   const report = factsOf(run, 'sent').find(({ node, atMs }) => node === resume.node && atMs >= resume.atMs);
   if (stop === undefined || report === undefined) return [];
-  return [deedRow(stop), callRow(report)];
+  return [actionRow(stop), callRow(report)];
 }
 
 /** Shows the replies that the workers kept getting in the second half of the job's time. */

@@ -5,11 +5,11 @@ import { raiseDoubt } from '../../run/doubts.ts';
 import { say as sayOfGo } from '../../run/words.ts';
 import type { Fault } from './job.ts';
 import type { Step } from './steps.ts';
-import type { Process, Question } from './process.ts';
+import type { Process, GuestRequest } from './process.ts';
 import { broken, say } from './words.ts';
 
 /** A job of MIT's size needs about 100 files. */
-const MOST_FILES = 10_000;
+const MAX_FILES = 10_000;
 /** How much of what one process writes to a file a report can search. */
 const KEPT = { writes: 256, bytes: 16_384 };
 /** A process that opens one file this often is waiting for something, and gets a slower disk. */
@@ -20,7 +20,7 @@ export class FileAccess {
   readonly #process: Process;
   readonly #putOff: { readonly step: Step; readonly fault: Fault | undefined }[] = [];
   /** The operations that may happen when their goroutines call again, with the lines that made them. */
-  readonly #allowed: (Step & Pick<Question, 'lines'>)[] = [];
+  readonly #allowed: (Step & Pick<GuestRequest, 'lines'>)[] = [];
   /** The number of writes to each file since it was opened. Only the first is a deed. */
   readonly #writes = new WeakMap<Inode, number>();
 
@@ -44,7 +44,7 @@ export class FileAccess {
   }
 
   /** The goroutine whose operation was put off is now waiting. */
-  wait(question: Question): void {
+  wait(question: GuestRequest): void {
     const process = this.#process;
     const { lines } = question;
     const { step, fault } = this.#putOff.shift() ?? {};
@@ -56,7 +56,7 @@ export class FileAccess {
     });
   }
 
-  #perform(operation: FileOperation, perform: () => number, lines: Question['lines']): number {
+  #perform(operation: FileOperation, perform: () => number, lines: GuestRequest['lines']): number {
     const { kind, path, to, bytes } = operation;
     const { job, node } = this.#process;
     const { folder } = job;
@@ -86,12 +86,12 @@ export class FileAccess {
       });
     if (errno === ERRNO.ENOSPC)
       job.abort(broken('full disk/bytes', { node, name: file, mib: CAPACITY >> 20 }, { kind: 'budget' }));
-    if (errno === 0 && oldSize === undefined && kind !== 'rename' && ++job.created > MOST_FILES) {
-      raiseDoubt(() => sayOfGo('file limit', { count: MOST_FILES }));
+    if (errno === 0 && oldSize === undefined && kind !== 'rename' && ++job.created > MAX_FILES) {
+      raiseDoubt(() => sayOfGo('file limit', { count: MAX_FILES }));
       job.abort(
         broken(
           'full disk/files',
-          { node, name: folder.nameOf(to ?? path), count: MOST_FILES },
+          { node, name: folder.nameOf(to ?? path), count: MAX_FILES },
           { kind: 'budget' },
         ),
       );

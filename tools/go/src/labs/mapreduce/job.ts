@@ -4,12 +4,12 @@ import { yearNamed, type MapReduceTester } from '../../years.ts';
 import { withStack } from '../../run/judging.ts';
 import { drawInputs, indexer, type Application } from './applications.ts';
 import { Folder } from './folder.ts';
-import type { Deed, Seen, Step } from './steps.ts';
+import type { ProcessAction, JobObservation, Step } from './steps.ts';
 import { Process, type Command } from './process.ts';
 import { broken, say } from './words.ts';
 
 /** A node's driver is its context, with which the test starts processes. */
-export type World = ScriptWorld<BootContext<Seen>>;
+export type World = ScriptWorld<BootContext<JobObservation>>;
 
 /** The coordinator's node. The workers are the servers. */
 export const COORDINATOR = 'coordinator';
@@ -57,7 +57,7 @@ export class Job {
   readonly processes: Process[] = [];
   readonly listeners = new Map<string, Process>();
   /** What the processes have done. Tests aim their faults with this. */
-  readonly deeds: Deed[] = [];
+  readonly deeds: ProcessAction[] = [];
   readonly warnings = new Set<string>();
   /** The number of steps of each kind that workers have begun. */
   readonly counts: Partial<Record<Step['kind'], number>> = {};

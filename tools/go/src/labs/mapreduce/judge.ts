@@ -8,12 +8,12 @@ import { quoted, type WrongKey } from './steps.ts';
 import { broken, say } from './words.ts';
 
 /** Which of MIT's tests a job stands for. With `ours`, it has faults that MIT's tester doesn't inject. */
-export type Standard = 'plain' | 'early exit' | 'crash' | 'ours';
+export type MitTestKind = 'plain' | 'early exit' | 'crash' | 'ours';
 
 /** In our own tests, a job has this long after the last fault. It's the longest limit of any year. */
 const PATIENCE_MS = 180_000;
 /** MIT's tester needs a moment to notice an exit and read the files. */
-const LOOK_MS = 20;
+const POLL_MS = 20;
 /** How long workers get to exit after the coordinator, and how long if that costs points. */
 const [EXIT_MS, LONGEST_EXIT_MS] = [15_000, 120_000];
 
@@ -43,7 +43,7 @@ async function begin(job: Job): Promise<void> {
 }
 
 /** Runs a job to its end, and judges it. */
-export async function judge(job: Job, standard: Standard): Promise<void> {
+export async function judge(job: Job, standard: MitTestKind): Promise<void> {
   const { world, tester, folder } = job;
   const limitMs =
     standard === 'ours' ? PATIENCE_MS : standard === 'crash' ? tester.crashLimitMs : tester.limitMs;
@@ -67,7 +67,7 @@ export async function judge(job: Job, standard: Standard): Promise<void> {
       unfinished(job, limitMs, standard === 'ours' && job.disturbedMs > job.startMs),
     );
   }
-  await world.sleep(LOOK_MS);
+  await world.sleep(POLL_MS);
   checkCoordinator(job, standard);
   const early = folder.isComplete ? undefined : wrongOutput(job, 'at exit');
   const looksNow = standard === 'crash' ? tester.isGoTest : standard !== 'ours' && tester.isStrict;
@@ -113,7 +113,7 @@ function wrongOutput(job: Job, when: 'at exit' | 'at the end'): Violation | unde
 }
 
 async function checkFirstExit(job: Job): Promise<void> {
-  await job.world.sleep(LOOK_MS);
+  await job.world.sleep(POLL_MS);
   checkCoordinator(job, 'early exit');
   const exits = job.processes.flatMap(({ node, end }) =>
     end?.kind === 'exit' ? { node, atMs: end.atMs } : [],
@@ -129,7 +129,7 @@ async function checkFirstExit(job: Job): Promise<void> {
   );
 }
 
-function checkCoordinator(job: Job, standard: Standard): void {
+function checkCoordinator(job: Job, standard: MitTestKind): void {
   const { end, panicFrames = [] } = job.processes[0] ?? {};
   if (end?.isSuspect !== true) return;
   const violation = broken('no crash/process', { node: COORDINATOR, what: end.text }, { kind: 'crash' });

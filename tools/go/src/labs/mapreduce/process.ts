@@ -4,18 +4,18 @@ import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { Instance } from '../../run/instance.ts';
 import { ENDLESS } from '../../run/machine.ts';
 import { INPUT, type Answer, type Output } from '../../run/protocol.ts';
-import { ownPlace } from '../../run/symbols.ts';
+import { parseSolutionLocation } from '../../run/symbols.ts';
 import { Calls } from './calls.ts';
 import { FileAccess } from './file-access.ts';
 import type { Fault, Job } from './job.ts';
-import { quoted, type Deed, type Details, type Seen, type Step } from './steps.ts';
+import { quoted, type ProcessAction, type Details, type JobObservation, type Step } from './steps.ts';
 import { broken, say } from './words.ts';
 
 /** The length of `callers` in guest/process. */
 const CALLERS = 20;
 
 /** A message from guest/process. Its goroutine may be waiting for the answer. */
-export interface Question {
+export interface GuestRequest {
   readonly id: number;
   readonly subject: string;
   readonly data: string;
@@ -34,7 +34,7 @@ export interface Command {
 /** The coordinator or a worker, from its start to its exit. A node runs one process at a time. */
 export class Process {
   readonly job: Job;
-  readonly context: BootContext<Seen>;
+  readonly context: BootContext<JobObservation>;
   readonly command: Command;
   readonly node: NodeId;
   readonly calls = new Calls(this);
@@ -44,14 +44,14 @@ export class Process {
   busyUntilMs = 0;
   /** The kind of the latest step, apart from writes, which may be a log's. */
   previous: Step['kind'] | undefined;
-  end: (Deed & { readonly atMs: number }) | undefined;
+  end: (ProcessAction & { readonly atMs: number }) | undefined;
   /** Where Go's runtime has ended the process. */
   panicFrames: readonly string[] = [];
   readonly go: Instance;
   readonly #files = new FileAccess(this);
   readonly #repeats = new Map<string, number>();
 
-  constructor(job: Job, context: BootContext<Seen>, command: Command) {
+  constructor(job: Job, context: BootContext<JobObservation>, command: Command) {
     this.job = job;
     this.context = context;
     this.command = command;
@@ -80,7 +80,7 @@ export class Process {
   }
 
   /** Adds a deed to the job's list, the timeline and the record. */
-  note(deed: Deed, lines: Question['lines'] = [], details: Details = {}): void {
+  note(deed: ProcessAction, lines: GuestRequest['lines'] = [], details: Details = {}): void {
     const { context, job, command } = this;
     const index = job.deeds.push(deed) - 1;
     this.go.from(lines, () => {
@@ -109,7 +109,7 @@ export class Process {
   schedule(
     step: Step,
     fault: Fault | undefined,
-    lines: Question['lines'],
+    lines: GuestRequest['lines'],
     ms: number,
     act: () => void,
   ): void {
@@ -136,7 +136,7 @@ export class Process {
   }
 
   /** Ends the process. Its other goroutines run to the end of the step, without any effect. */
-  finish(deed: Deed, lines: Question['lines'] = []): void {
+  finish(deed: ProcessAction, lines: GuestRequest['lines'] = []): void {
     if (!this.isRunning) return;
     this.note(deed, lines);
     this.end = { ...deed, atMs: this.job.world.now };
@@ -151,7 +151,9 @@ export class Process {
 
   #crashed(error: string, frames: readonly string[]): void {
     this.panicFrames = frames;
-    const lines = frames.flatMap((frame) => ownPlace(frame.replace(/.*\((.*)\)$/, 'solution/$1')));
+    const lines = frames.flatMap((frame) =>
+      parseSolutionLocation(frame.replace(/.*\((.*)\)$/, 'solution/$1')),
+    );
     const what = say('dies', { error });
     this.finish({ kind: 'exit', text: what, isSuspect: true }, lines);
     // MIT's tests survive a worker's panic. But these two are too expensive to repeat.
@@ -167,7 +169,7 @@ export class Process {
     this.#ask(output.topic, { ...output, lines: this.go.linesOf(output, CALLERS), answer });
   }
 
-  #ask(topic: string, question: Question): void {
+  #ask(topic: string, question: GuestRequest): void {
     const { subject, lines } = question;
     switch (topic) {
       case 'file':
@@ -192,7 +194,7 @@ export class Process {
     }
   }
 
-  #apply(kind: 'Map' | 'Reduce', question: Question): void {
+  #apply(kind: 'Map' | 'Reduce', question: GuestRequest): void {
     const { subject, data, lines } = question;
     const { application } = this.job;
     const values = kind === 'Map' ? [data] : data.split('\0').slice(0, -1);

@@ -6,7 +6,7 @@ import { crashOthers, drawnFaults, inAttempts, LATE_MS, lateWorker, overlappingA
 import { stall, type DrawnFault, type Phase } from './faults.ts';
 import type { Faults, Job, Setup } from './job.ts';
 import type { Step } from './steps.ts';
-import { failOrAdvise, judge, type Standard } from './judge.ts';
+import { failOrAdvise, judge, type MitTestKind } from './judge.ts';
 import type { TestName } from './parts.ts';
 import { broken } from './words.ts';
 
@@ -20,7 +20,7 @@ export interface Stage {
 
 type Script = (stage: Stage) => Promise<unknown>;
 
-async function run({ prepare }: Stage, standard: Standard, setup: Setup): Promise<Job> {
+async function run({ prepare }: Stage, standard: MitTestKind, setup: Setup): Promise<Job> {
   const job = await prepare(setup);
   await judge(job, standard);
   return job;

@@ -8,7 +8,7 @@ import {
   type Files,
   type Solution,
 } from '../../source/solution.ts';
-import { edited, importsOf, tokensOf } from '../../source/tokens.ts';
+import { applyEdits, importsOf, tokensOf } from '../../source/tokens.ts';
 import { findRaft } from '../raft/solution.ts';
 
 const MAKE = /^func (MakeCoordinator|MakeMaster)\(\s*(\w+ string\b)?/m;
@@ -74,7 +74,7 @@ function likeliestFirst(years: readonly Year[], files: Files, folder: string, ow
 
 function withOurNetwork(source: string): string {
   const imports = importsOf(tokensOf(source)).filter(({ text }) => /^"net(?:\/rpc|\/http)?"$/.test(text));
-  return edited(
+  return applyEdits(
     source,
     imports.map(({ at }) => ({ at: at + 1, text: 'lockstep/' })),
   );

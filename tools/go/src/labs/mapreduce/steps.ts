@@ -12,7 +12,7 @@ export interface Step {
 }
 
 /** Something that a process did, or that happened to it. */
-export interface Deed {
+export interface ProcessAction {
   readonly kind: Step['kind'] | 'crash' | 'stop' | 'resume' | 'done' | 'exit';
   /** The subject of the step. For a fault, it's the kind of step that the fault came before. */
   readonly subject?: string;
@@ -39,10 +39,14 @@ interface InTask {
 }
 
 /** What a job adds to the record. Only `noted` is part of the trace hash. */
-export type Seen =
+export type JobObservation =
   | { readonly kind: 'noted'; readonly index: number; readonly text: Sentence }
-  | (Omit<Deed, 'kind'> &
-      Details & { readonly kind: 'deed'; readonly step: Deed['kind']; readonly pid: number } & InTask)
+  | (Omit<ProcessAction, 'kind'> &
+      Details & {
+        readonly kind: 'deed';
+        readonly step: ProcessAction['kind'];
+        readonly pid: number;
+      } & InTask)
   | ({ readonly kind: 'written'; readonly file: string; readonly data: string } & InTask)
   | { readonly kind: 'warning'; readonly text: Sentence }
   | { readonly kind: 'job'; readonly inputs: Readonly<Record<string, string>> };

@@ -2,7 +2,7 @@
 import type { NodeId, RaftFactory } from '@lockstep/api';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import type { Driver } from '@lockstep/lab-raft/driver';
-import type { RaftSeen, Refused } from '@lockstep/lab-raft/seen';
+import type { RaftObservation, CommandRejected } from '@lockstep/lab-raft/seen';
 import {
   ViolationError,
   type BootContext,
@@ -19,10 +19,10 @@ import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { withDoubts } from '../../run/doubts.ts';
 import { withOwnFiles } from '../../run/own-files.ts';
-import { advise, noCrash, overriding, type GoFailed } from '../../run/judging.ts';
+import { advise, noCrash, withOverriddenMembers, type GoFailed } from '../../run/judging.ts';
 import { SNAPSHOT } from '../../run/server.ts';
-import { namingBlanks, withoutSnapshots } from '../../run/unbegun.ts';
-import { eventually, loseMessagesAsInYear, underRule } from '../../run/under-rule.ts';
+import { withStubHints, withoutSnapshots } from '../../run/unstarted-work.ts';
+import { eventually, loseMessagesAsInYear, withFailureRule } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { say } from '../../run/words.ts';
 import { ClusterWithAnyTerms, CourseCluster } from './cluster.ts';
@@ -36,11 +36,11 @@ type World = ScriptWorld<Driver>;
 /** The result of a {@link SlowStart}, in the form in which the lab would have observed it at `sinceMs`. */
 interface Late {
   readonly kind: 'late';
-  readonly seen: RaftSeen;
+  readonly seen: RaftObservation;
   readonly sinceMs: number;
 }
 
-type Seen = RaftSeen | GoFailed | Late;
+type Seen = RaftObservation | GoFailed | Late;
 
 /** The state of the current run. A child executes one run at a time. */
 let run = freshRun();
@@ -60,7 +60,7 @@ const SETTINGS = { isStrict: false, changesData: false, repeatsSnapshots: false,
 const NEEDS_STATUS = /^(?:term monotonicity|leader completeness|election needs a majority)$/;
 
 /** Adapts the lab. */
-export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster, Seen> {
+export function adapt(lab: Lab<Driver, Cluster, RaftObservation>): Lab<Driver, Cluster, Seen> {
   const adapted: Lab<Driver, Cluster, Seen> = {
     ...lab,
     waitsForHandlers: true,
@@ -96,7 +96,7 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
       const factory: RaftFactory = (host, _peers, apply, options) =>
         new RaftPeer({ ...options, context, host, run, apply, hasSnapshots }).boot();
       const settings = { ...context.settings, snapshots: hasSnapshots };
-      const observe = (seen: RaftSeen): void => {
+      const observe = (seen: RaftObservation): void => {
         if (seen.kind !== 'refused' || run.slowStart === undefined) context.observe(seen);
         else observeLate(context, seen, run.slowStart);
       };
@@ -104,14 +104,14 @@ export function adapt(lab: Lab<Driver, Cluster, RaftSeen>): Lab<Driver, Cluster,
     },
     script: (world) => new CourseCluster(adaptWorld(world), current),
   };
-  return withDoubts(withOwnFiles(withRaceJudge(namingPauses(namingBlanks(adapted)))));
+  return withDoubts(withOwnFiles(withRaceJudge(namingPauses(withStubHints(adapted)))));
 }
 
 /**
  * The lab takes a slow call of `Start` for a rejection. We hold that back, and report an acceptance later. A leader
  * that is deposed during the call may return false although it has appended the command, and no test of MIT's minds.
  */
-function observeLate(context: BootContext<Seen>, rejection: Refused, slow: SlowStart): void {
+function observeLate(context: BootContext<Seen>, rejection: CommandRejected, slow: SlowStart): void {
   const sinceMs = context.worldMs?.() ?? 0;
   slow.onOver = () => {
     const { result } = slow;
@@ -147,7 +147,7 @@ function unlessTermsAreShifted(explain: Explainer<never>): Explainer<never> {
   return (failed) => (run.termOffset === 0 ? explain(failed) : []);
 }
 
-function lenient(judge: Judge<RaftSeen>): Judge<Seen> {
+function lenient(judge: Judge<RaftObservation>): Judge<Seen> {
   return {
     ...judge,
     observe(seen, moment) {
@@ -162,7 +162,11 @@ function lenient(judge: Judge<RaftSeen>): Judge<Seen> {
   };
 }
 
-function isExcused({ property, node, events }: Violation, judge: Judge<RaftSeen>, seen: Seen): boolean {
+function isExcused(
+  { property, node, events }: Violation,
+  judge: Judge<RaftObservation>,
+  seen: Seen,
+): boolean {
   if (property === 'validity' && seen.kind === 'applied') return run.noOps.has(seen.command);
   // This judge also demands that a leader's indexes have no gaps.
   if (judge.property === 'leader completeness' && property === 'contract')
@@ -174,7 +178,7 @@ function isExcused({ property, node, events }: Violation, judge: Judge<RaftSeen>
 }
 
 function adaptWorld(world: World): World {
-  return overriding(world, {
+  return withOverriddenMembers(world, {
     async invoke<Result>(node: NodeId, name: string, body: (driver: Driver) => Result) {
       const call: { slow?: SlowStart | undefined; driver?: Driver } = {};
       const result = await world.invoke(node, name, (driver) => {
@@ -200,7 +204,7 @@ function crashingBetweenSaves(world: World, test: string): World {
     run.shared.beforeWrite = (node) => {
       if (savingApart.has(node)) world.crashAfterEffects(node, 1);
     };
-  return overriding(world, {
+  return withOverriddenMembers(world, {
     crashAfterEffects(node, effects) {
       savingApart.add(node);
       world.crashAfterEffects(node, effects);
@@ -232,7 +236,7 @@ async function play(test: Test<Cluster>, world: World, plan: unknown): Promise<v
 
 function adaptTest(test: Test<Cluster>): Test<Cluster> {
   return {
-    ...underRule<Driver, Cluster>(test, {
+    ...withFailureRule<Driver, Cluster>(test, {
       rules,
       current,
       play: (world, plan) => play(test, world, plan),

@@ -4,8 +4,8 @@ import type { Driver } from '@lockstep/lab-raft/driver';
 import { STATE_BYTES } from '@lockstep/lab-raft/numbers';
 import { labrpc } from '@lockstep/test-harness/faults';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
-import type { Ability } from '../../rules.ts';
-import { advise, currentLookOn } from '../../run/judging.ts';
+import type { Capability } from '../../rules.ts';
+import { advise, pendingGetStateOn } from '../../run/judging.ts';
 import { savedBytes } from '../../run/gob-size.ts';
 import { DEADLOCK_MS } from '../../run/watchdog.ts';
 import { broken } from '../../run/words.ts';
@@ -15,7 +15,7 @@ import type { RaftRun } from './run.ts';
 const PATIENT = { retry: true, withinMs: 20_000 };
 /** Together, these are more entries than fit into MIT's limit on Raft's state. */
 const [BATCHES, BATCH] = [20, 10];
-const LOOK_MS = 10;
+const POLL_MS = 10;
 
 /** Runs the lab's scripts as the tester of the solution's year would. */
 export class CourseCluster extends Cluster {
@@ -69,13 +69,13 @@ export class CourseCluster extends Cluster {
     for (const node of this.connected.filter(
       (one) => this.world.isUp(one) && run.servers.get(one)?.hasBooted !== false,
     )) {
-      const look = currentLookOn(run, node);
-      while (!look.hasReturned() && this.world.now <= untilMs) await this.world.sleep(LOOK_MS);
+      const look = pendingGetStateOn(run, node);
+      while (!look.hasReturned() && this.world.now <= untilMs) await this.world.sleep(POLL_MS);
     }
   }
 
   /** Fails unless the Raft has this ability on a reliable network. */
-  async checkBasics(needs: Ability): Promise<void> {
+  async checkBasics(needs: Capability): Promise<void> {
     this.network.use(labrpc());
     if (needs === 'elect') return this.#checkElections();
     await this.agree('without faults', this.connected.length, PATIENT);

@@ -1,12 +1,12 @@
 import type { ApplyMessage, NodeId, StartResult } from '@lockstep/api';
 import { freshGoRun, type GoRun } from '../../run/judging.ts';
 import { NoOps, type NoOpRule } from './no-ops.ts';
-import type { Taken } from './snapshots.ts';
+import type { TakenSnapshot } from './snapshots.ts';
 
 /** What the servers of one run share with the test. The solution can't reach it. */
 export interface RaftRun extends GoRun {
   /** What the services have passed to `Snapshot`, by index. */
-  readonly snapshots: Map<number, Taken>;
+  readonly snapshots: Map<number, TakenSnapshot>;
   readonly noOps: NoOps;
   /** The commands that each server has applied in any boot, by index. */
   readonly applied: Map<NodeId, Map<number, ApplyMessage>>;

@@ -4,7 +4,7 @@ import { toAscii } from '../../run/handlers.ts';
 import type { Year } from '../../years.ts';
 
 /** A snapshot that a service has taken. */
-export interface Taken {
+export interface TakenSnapshot {
   readonly index: number;
   /** The lab's service needs this at boot, and a Go Raft doesn't deliver it then. */
   readonly term: number;
@@ -23,7 +23,11 @@ export function encodeSnapshot({ lastIncludedIndex: index, commands }: SnapshotD
 }
 
 /** Finds the snapshot whose values these bytes begin with. Like MIT's tester, it ignores whatever follows them. */
-export function findSnapshot(text: string, taken: ReadonlyMap<number, Taken>, year: Year): Taken | undefined {
+export function findSnapshot(
+  text: string,
+  taken: ReadonlyMap<number, TakenSnapshot>,
+  year: Year,
+): TakenSnapshot | undefined {
   const values = valuesIn(text);
   const first = Number(/^int=(\d+)\n/.exec(values)?.[1]);
   const candidate = taken.get(year.readsStoredSnapshot ? first : first - FIRST_COMMAND);

@@ -1,9 +1,16 @@
 import { posix } from 'node:path';
 import { YEARS, type Year } from '../../years.ts';
 import { addedMethods } from '../../source/persister.ts';
-import { hasBegun } from '../../source/skeleton.ts';
-import { filesIn, isTesters, ownTexts, packagesWith, usualFolders, wordsOf } from '../../source/solution.ts';
-import type { Files, Solution, Workbench } from '../../source/solution.ts';
+import { isLabStarted } from '../../source/skeleton.ts';
+import {
+  filesIn,
+  isTesterFile,
+  ownTexts,
+  packagesWith,
+  usualFolders,
+  identifiersOf,
+} from '../../source/solution.ts';
+import type { Files, Solution, BaseWorkspace } from '../../source/solution.ts';
 import { declarationsOf, tokensOf } from '../../source/tokens.ts';
 import { importedFolders } from '../../source/workspace.ts';
 
@@ -44,16 +51,18 @@ function raftsFor(files: Files, lab: keyof typeof STORES): readonly string[] {
   const stores = STORES[lab].flatMap((name) => packagesWith(files, new RegExp(`^package ${name}\\b`, 'm')));
   const imported = [...importedFolders(files, stores)].filter((folder) => all.includes(folder));
   const usual = usualFolders(imported.length > 0 ? imported : all, /^(?:raft1?|\.)$/);
-  const hasMovedOn = hasBegun(lab, new Map(files.entries().filter(([path]) => IN_NEW_FOLDER.test(path))));
+  const hasMovedOn = isLabStarted(lab, new Map(files.entries().filter(([path]) => IN_NEW_FOLDER.test(path))));
   return usual.filter((folder) => !(hasMovedOn && usual.includes(`${folder}1`)));
 }
 
 /** The tester decides if it's there, because unfinished code can look like an earlier year. */
 function yearsOf(files: Files, folder: string, among: readonly Year[]): Year[] {
-  const tester = wordsOf(filesIn(files, folder).flatMap((file) => (isTesters(...file) ? [file[1]] : [])));
+  const tester = identifiersOf(
+    filesIn(files, folder).flatMap((file) => (isTesterFile(...file) ? [file[1]] : [])),
+  );
   const certain = among.findLast((year) => year.isTester(tester));
   if (certain !== undefined) return [certain];
-  const own = wordsOf(ownTexts(files, folder));
+  const own = identifiersOf(ownTexts(files, folder));
   return among.filter((year) => year.fits(own)).sort((a, b) => a.preference - b.preference);
 }
 
@@ -68,7 +77,7 @@ function hasUnknownApplyMsg(text: string): boolean {
 
 /** Gives a Raft its year's Persister. Returns the import paths of the Raft, its `ApplyMsg` and its Persister. */
 export function addPersister(
-  bench: Workbench,
+  bench: BaseWorkspace,
   files: Files,
   folder: string,
   year: Year,

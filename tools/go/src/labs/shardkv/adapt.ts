@@ -1,5 +1,5 @@
 /* The run child's side. Only the lab's name remains, because the sharded stores in Go have their own tests. */
-import type { KvSeen } from '@lockstep/lab-kv/seen';
+import type { KvObservation } from '@lockstep/lab-kv/seen';
 import type { Driver } from '@lockstep/lab-reshard/driver';
 import { CONFIGURATIONS, groupOf, serversOf } from '@lockstep/lab-reshard/names';
 import { machinesOf } from '@lockstep/lab-reshard/settings';
@@ -14,18 +14,24 @@ import { namingPauses } from '../../pauses/explain.ts';
 import { withRaceJudge } from '../../races/check.ts';
 import { withDoubts } from '../../run/doubts.ts';
 import { withOwnFiles } from '../../run/own-files.ts';
-import { identityOf, noCrash, NOT_IMPLEMENTED, overriding, recordRemarks } from '../../run/judging.ts';
+import {
+  identityOf,
+  noCrash,
+  NOT_IMPLEMENTED,
+  withOverriddenMembers,
+  recordRemarks,
+} from '../../run/judging.ts';
 import { withKill } from '../../run/kill.ts';
 import { stuckHandler } from '../../run/stuck-handler.ts';
-import { namingBlanks } from '../../run/unbegun.ts';
-import { BUDGET, diagnosed } from '../../run/under-rule.ts';
+import { withStubHints } from '../../run/unstarted-work.ts';
+import { BUDGET, withDiagnosis } from '../../run/under-rule.ts';
 import { vocabulary } from '../../run/vocabulary.ts';
 import { rejectedRetry, twoLeaders } from '../kv/explain.ts';
 import { linearizability } from '../kv/history.ts';
 import { rejections } from '../kv/remarks.ts';
 import { Client } from './client.ts';
 import { GoCluster } from './cluster.ts';
-import { explainInYear, findUnbegun } from './explain.ts';
+import { explainInYear, findUnstartedWork } from './explain.ts';
 import { freshShardRun } from './run.ts';
 import { Server } from './server.ts';
 import { infoOf, PARTS } from './suite/index.ts';
@@ -43,7 +49,7 @@ export function adapt(lab: Lab): Lab<Driver, GoCluster> {
   const adapted: Lab<Driver, GoCluster> = {
     ...identityOf(lab),
     waitsForHandlers: true,
-    traceHints: { vocabulary, unbegun: (world) => findUnbegun(run, world.nodes) },
+    traceHints: { vocabulary, unbegun: (world) => findUnstartedWork(run, world.nodes) },
     parts: PARTS.map((part) => ({ ...part, tests: part.tests.map((test) => adaptTest(test, part.servers)) })),
     explainers: [
       (failed: FailedRun) => twoLeaders(failed, groupOf),
@@ -69,7 +75,7 @@ export function adapt(lab: Lab): Lab<Driver, GoCluster> {
     script: (world) => new GoCluster(world, run),
   };
   return withDoubts(
-    withOwnFiles(withRaceJudge(namingPauses(namingBlanks(adapted))), (test) =>
+    withOwnFiles(withRaceJudge(namingPauses(withStubHints(adapted))), (test) =>
       test.includes('/A/') ? 'controller' : undefined,
     ),
   );
@@ -97,7 +103,7 @@ function adaptTest(test: GoTest, servers: number): Test<GoCluster> {
         await withKill(world, run, (own) => script(new GoCluster(own, run)), options).catch(
           (error: unknown) => {
             // A kvsrv never sends an RPC, so it must not be taken for a silent Raft.
-            throw diagnosed(error, overriding(world, { servers: world.nodes }), run);
+            throw withDiagnosis(error, withOverriddenMembers(world, { servers: world.nodes }), run);
           },
         );
         recordRemarks(world, run);
@@ -106,7 +112,7 @@ function adaptTest(test: GoTest, servers: number): Test<GoCluster> {
 }
 
 /** Up to 2024, most tests call Put only on an empty key, so it counts as an append. */
-function appendEventOf(seen: KvSeen): AppendEvent | undefined {
+function appendEventOf(seen: KvObservation): AppendEvent | undefined {
   if (run.year.hasVersions) return undefined;
   if (seen.kind === 'returned') {
     const { id, output } = seen;

@@ -1,11 +1,11 @@
 import type { NodeId } from '@lockstep/api';
-import { Cluster, STALL_MS, type GivenUp } from '@lockstep/lab-reshard/cluster';
+import { Cluster, STALL_MS, type AbandonedWrite } from '@lockstep/lab-reshard/cluster';
 import type { Driver, Snapshot } from '@lockstep/lab-reshard/driver';
 import { CONFIGURATIONS } from '@lockstep/lab-reshard/names';
 import { MAX_LOG_BYTES } from '@lockstep/lab-reshard/settings';
 import type { Workload } from '@lockstep/lab-reshard/workload';
 import type { ScriptWorld, Violation } from '@lockstep/test-harness/suite';
-import { advise, NOT_IMPLEMENTED, savedOn } from '../../run/judging.ts';
+import { advise, NOT_IMPLEMENTED, persistedStateOf } from '../../run/judging.ts';
 import { timeLeft } from '../../run/time-limit.ts';
 import { GO } from '../../run/words.ts';
 import { checkLog } from '../kv/limits.ts';
@@ -18,7 +18,7 @@ import { broken } from './words.ts';
 /** After this long, we check whether a call waits for the skeleton. During an election, replies may be empty too. */
 const SKELETON_MS = 6000;
 /** With their pauses, this many attempts at a Put take 30 s. */
-const MOST_ATTEMPTS = 25;
+const MAX_ATTEMPTS = 25;
 
 /** The machines of a solution in Go, with the verdicts that follow MIT's tester. */
 export class GoCluster extends Cluster {
@@ -43,7 +43,7 @@ export class GoCluster extends Cluster {
   }
 
   snapshotOn(node: NodeId): Snapshot {
-    const { snapshot } = savedOn(this.run, node);
+    const { snapshot } = persistedStateOf(this.run, node);
     return { id: snapshot, bytes: snapshot.length };
   }
 
@@ -53,9 +53,9 @@ export class GoCluster extends Cluster {
   }
 
   /** MIT's model rejects a Put that gives up, but its handout can be read to allow one while the shard moves. */
-  async judgeGivingUp(write: GivenUp, attempt: number): Promise<void> {
+  async judgeGivingUp(write: AbandonedWrite, attempt: number): Promise<void> {
     const { world } = this;
-    if (attempt === MOST_ATTEMPTS) world.fail(GO.broken('contract/ErrMaybe', write));
+    if (attempt === MAX_ATTEMPTS) world.fail(GO.broken('contract/ErrMaybe', write));
     await this.asAdvice(() => world.fail(broken('Put gives up/ErrMaybe', write, { kind: 'liveness' })));
   }
 

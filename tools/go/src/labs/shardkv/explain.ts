@@ -2,8 +2,8 @@ import { explainShards } from '@lockstep/lab-reshard/explain';
 import { isInShardGroup } from '@lockstep/lab-reshard/explain/calls';
 import { movedByController } from '@lockstep/lab-reshard/explain/design';
 import { groupOf } from '@lockstep/lab-reshard/names';
-import type { FailedRun, Finding, UnbegunFinder } from '@lockstep/test-harness/explain';
-import { withoutSnapshots } from '../../run/unbegun.ts';
+import type { FailedRun, Finding, UnstartedWorkFinder } from '@lockstep/test-harness/explain';
+import { withoutSnapshots } from '../../run/unstarted-work.ts';
 import { GO } from '../../run/words.ts';
 import { movedByGroups } from './explain/handovers.ts';
 import type { ShardRun } from './run.ts';
@@ -16,7 +16,7 @@ export function explainInYear(failed: FailedRun, run: ShardRun): Iterable<Findin
 }
 
 /** Recognizes groups that take no snapshots yet, or up to 2024 that don't hand over shards. */
-export function findUnbegun(run: ShardRun, nodes: readonly string[]): ReturnType<UnbegunFinder> {
+export function findUnstartedWork(run: ShardRun, nodes: readonly string[]): ReturnType<UnstartedWorkFinder> {
   /** How many configurations the test knew when a clerk first got an answer. Until then, no shard has any data. */
   let configsAtFirstAnswer: number | undefined;
   return {

@@ -1,8 +1,8 @@
 import { stringify } from 'csv-stringify/sync';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import { parseAmount, plainHeader } from '../../formats/tables.ts';
 import { shortTitle, titlesOf } from '../../publish/export/column-titles.ts';
-import type { Exported, Exporter, ExportInput } from '../../publish/export/export-input.ts';
+import type { ExportedFile, Exporter, ExportInput } from '../../publish/export/export-input.ts';
 import { fillColumn } from '../../publish/export/fill-column.ts';
 import { Gradebook, linesOf, readGradebook } from '../../publish/export/gradebook.ts';
 import { headerFor } from '../../read/lists/roster-columns.ts';
@@ -18,19 +18,19 @@ export const blackboard: Exporter = {
 };
 
 /** Fills in a Blackboard gradebook. Keeps only the student columns and the assignment's column. */
-function fillBlackboardGradebook(input: ExportInput): Exported {
+function fillBlackboardGradebook(input: ExportInput): ExportedFile {
   const list = new Gradebook(input, readGradebook(input, 'Blackboard'));
   const { headers } = list.table;
   const assignments = headers.filter((header) => BLACKBOARD_COLUMN.test(header));
   if (assignments.length === 0 || headerFor(headers, ['Username']) === undefined)
-    throw new BadGrading(
+    throw new GradingError(
       `${list.file} isn't a Blackboard gradebook. Export one from Blackboard and pass it with --roster.`,
     );
   const keyOf = (header: string): string => `Blackboard ${header.split('|').at(-1)}`;
   const column = list.column(assignments, shortTitle, keyOf);
   const [, possible, display = ''] = BLACKBOARD_COLUMN.exec(column) ?? [];
   if (possible === undefined || /^(percentage|letter|text|complete)/i.test(display))
-    throw new BadGrading(
+    throw new GradingError(
       `The column "${column}" doesn't take points. Choose an assignment's column, and set its display to "Score".`,
     );
   // Blackboard writes a thousand points as 1,000.

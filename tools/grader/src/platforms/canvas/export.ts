@@ -1,7 +1,7 @@
 import { stringify } from 'csv-stringify/sync';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import { adviceOnAmount, parseAmount, plainHeader } from '../../formats/tables.ts';
-import type { Exported, Exporter, ExportInput } from '../../publish/export/export-input.ts';
+import type { ExportedFile, Exporter, ExportInput } from '../../publish/export/export-input.ts';
 import { fillColumn } from '../../publish/export/fill-column.ts';
 import { Gradebook, linesOf, readGradebook } from '../../publish/export/gradebook.ts';
 import { shortTitle } from '../../publish/export/column-titles.ts';
@@ -28,14 +28,14 @@ export const canvas: Exporter = {
 };
 
 /** Fills in a Canvas gradebook. Keeps only the student columns and the assignment's column. */
-function fillCanvasGradebook(input: ExportInput): Exported {
+function fillCanvasGradebook(input: ExportInput): ExportedFile {
   const list = new Gradebook(input, readGradebook(input, 'Canvas'));
   const { headers } = list.table;
   const isStudent = (header: string): boolean => CANVAS_STUDENT.includes(plainHeader(header));
   const placeOf = (header: string): number => CANVAS_STUDENT.indexOf(plainHeader(header));
   const students = headers.filter(isStudent).sort((a, b) => placeOf(a) - placeOf(b));
   if (!students.some((header) => plainHeader(header) === 'section'))
-    throw new BadGrading(
+    throw new GradingError(
       `${list.file} isn't a Canvas gradebook. Export one from Canvas and pass it with --roster.`,
     );
   // The label "Points Possible" may be translated, so also accept any non-student row that contains numbers.
@@ -58,7 +58,7 @@ function fillCanvasGradebook(input: ExportInput): Exported {
   const possible = above[0]?.[column]?.trim() ?? '';
   const most = possible === '' ? 0 : parseAmount(possible);
   if (most === undefined)
-    throw new BadGrading(
+    throw new GradingError(
       `${list.file} has "${possible}" as the points possible of ${column}. That isn't a number.` +
         adviceOnAmount(possible),
     );

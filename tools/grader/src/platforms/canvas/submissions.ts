@@ -1,6 +1,6 @@
 /* Reads an assignment's submissions from Canvas's API. No other list of Canvas has times and due dates. */
 import * as z from 'zod';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import type { ListedLateness, Presence } from '../../formats/claims.ts';
 import type { RosterEntry } from '../../formats/roster-entry.ts';
 import { plainKey, plainNumber, readText } from '../../formats/tables.ts';
@@ -34,17 +34,17 @@ export function isCanvasSubmissions(file: string): boolean {
   return /\.json$/i.test(file);
 }
 
-/** Reads the students, with their times and extensions. Throws {@link BadGrading}. */
+/** Reads the students, with their times and extensions. Throws {@link GradingError}. */
 export function readCanvasSubmissions(file: string): RosterEntry[] {
   const parsed = z.array(submissionSchema).min(1).safeParse(parsePages(file));
   if (!parsed.success)
-    throw new BadGrading(
+    throw new GradingError(
       `${file} isn't Canvas's list of submissions (${problemIn(parsed.error)}). While you're logged in, save ` +
         '/api/v1/courses/COURSE/assignments/ASSIGNMENT/submissions?include[]=user&per_page=100 again.',
     );
   const assignments = new Set(parsed.data.map((one) => one.assignment_id));
   if (assignments.size > 1)
-    throw new BadGrading(
+    throw new GradingError(
       `${file} has the submissions of several assignments (${[...assignments].join(', ')}). Save only this one's.`,
     );
   // If a new download was appended to an old one, its entries count.
@@ -80,7 +80,7 @@ function parsePages(file: string): unknown[] {
     return (JSON.parse(`[${text}]`, keepDigits) as unknown[]).flat(2);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    throw new BadGrading(`${file} isn't complete JSON. Save it again from Canvas, as raw data.`);
+    throw new GradingError(`${file} isn't complete JSON. Save it again from Canvas, as raw data.`);
   }
 }
 

@@ -1,7 +1,7 @@
 import { shortPoints, toJson } from '@lockstep/runs';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import type { Results } from '../../formats/results.ts';
-import type { Exported, Exporter, ExportInput } from '../../publish/export/export-input.ts';
+import type { ExportedFile, Exporter, ExportInput } from '../../publish/export/export-input.ts';
 import { whyNoScore } from '../../publish/export/held.ts';
 import { explain, onlyRow, reportedItems, reportedTests } from '../../publish/export/one-row.ts';
 
@@ -25,19 +25,19 @@ export const classroom50: Exporter = {
 };
 
 /** Formats one submission's results for Classroom 50 (`classroom50/result/v1`). */
-function toClassroom50(input: ExportInput): Exported {
+function toClassroom50(input: ExportInput): ExportedFile {
   const { results, env } = input;
   const row = onlyRow(input, 'Classroom 50');
   const refusal = whyNoScore(row, input.speech);
-  if (refusal !== undefined) throw new BadGrading(refusal);
+  if (refusal !== undefined) throw new GradingError(refusal);
   if (shortPoints(row.points) > shortPoints(row.possible))
-    throw new BadGrading(
+    throw new GradingError(
       `Classroom 50 doesn't allow extra credit, so it can't take ${row.points} of ${row.possible} points. ` +
         'Lower the override, and grade again with --confirm-changes.',
     );
   const missing = Object.values(IDENTITY).filter((name) => (env[name] ?? '') === '');
   if (missing.length > 0) {
-    throw new BadGrading(
+    throw new GradingError(
       "Classroom 50 identifies the submission through environment variables. These aren't set: " +
         `${missing.join(', ')}.`,
     );

@@ -1,6 +1,6 @@
 import { claim } from '../../formats/claims.ts';
 import { hold, type Hold } from '../../formats/holds.ts';
-import { formatUtc } from '../../time/moments.ts';
+import { formatUtc } from '../../time/date-times.ts';
 import { lastPushMs, type Timing } from '../../time/timing.ts';
 import type { PlatformClaim } from '../platform.ts';
 

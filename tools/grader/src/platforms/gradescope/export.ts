@@ -1,7 +1,7 @@
 import { count, shortPoints, sum, toJson } from '@lockstep/runs';
 import { visibleLines } from '@lockstep/test-harness/trace';
 import type { ManualResult, SubmissionResult } from '../../formats/results.ts';
-import type { Exported, Exporter, ExportInput } from '../../publish/export/export-input.ts';
+import type { ExportedFile, Exporter, ExportInput } from '../../publish/export/export-input.ts';
 import { isHeld, whyNoScore } from '../../publish/export/held.ts';
 import {
   explain,
@@ -11,7 +11,7 @@ import {
   reportedTests,
   type ReportedTest,
 } from '../../publish/export/one-row.ts';
-import { homeCommand } from '../../publish/export/home-commands.ts';
+import { localCommand } from '../../publish/export/local-commands.ts';
 import { circumstancesOf, summaryOf } from '../../publish/export/summary.ts';
 
 /*
@@ -28,7 +28,7 @@ export const gradescope: Exporter = {
 };
 
 /** Formats one submission's results for Gradescope. A held grade has only a message for the student. */
-function toGradescope(input: ExportInput): Exported {
+function toGradescope(input: ExportInput): ExportedFile {
   const row = onlyRow(input, 'A Gradescope autograder');
   const why = whyNoScore(row, input.speech);
   if (why === undefined) return { content: withScore(input, row), notes: [] };
@@ -88,7 +88,7 @@ function itemOf({ id, points, possible }: ManualResult): object {
 }
 
 function testOf(row: SubmissionResult, test: ReportedTest, maximum: number): object {
-  const home = homeCommand(row, test);
+  const home = localCommand(row, test);
   const output = explain(row, test) + (home === undefined ? '' : `\n${home.purpose}: ${home.command}`);
   return {
     name: `${test.id}: ${test.title}`,

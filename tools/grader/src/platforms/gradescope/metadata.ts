@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, dirname } from 'node:path';
 import { Composer } from 'yaml';
 import * as z from 'zod';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import type { Person } from '../../formats/submission.ts';
 import { readText } from '../../formats/tables.ts';
 import { yamlTokens } from '../../formats/yaml-depth.ts';
@@ -21,7 +21,7 @@ export const METADATA = 'submission_metadata.yml';
 
 /**
  * Reads the students and times in an export's `submission_metadata.yml`, keyed by folder name. Returns an empty map
- * if the file is missing or isn't YAML. Throws `BadGrading` if it isn't valid text, or is past a limit.
+ * if the file is missing or isn't YAML. Throws `GradingError` if it isn't valid text, or is past a limit.
  */
 export function readGradescope(folder: string): ReadonlyMap<string, MetadataEntry> {
   const file = join(folder, METADATA);
@@ -47,7 +47,7 @@ function entryOf(entry: z.infer<typeof entrySchema>): MetadataEntry {
 }
 
 /** The file writes a repeated time once and uses YAML aliases for the rest. */
-const MOST_ALIASES = 100_000;
+const MAX_ALIASES = 100_000;
 
 /** Merges all YAML documents, because the file sometimes has end markers between submissions. */
 function readYaml(file: string): Record<string, unknown> {
@@ -55,10 +55,10 @@ function readYaml(file: string): Record<string, unknown> {
     const parts = [...new Composer().compose(yamlTokens(file, readText(file)))];
     return Object.assign(
       {},
-      ...parts.map((part) => (part.errors.length === 0 ? part.toJS({ maxAliasCount: MOST_ALIASES }) : {})),
+      ...parts.map((part) => (part.errors.length === 0 ? part.toJS({ maxAliasCount: MAX_ALIASES }) : {})),
     ) as Record<string, unknown>;
   } catch (error) {
-    if (error instanceof BadGrading) throw error;
+    if (error instanceof GradingError) throw error;
     return {};
   }
 }

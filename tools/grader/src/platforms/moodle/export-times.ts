@@ -4,7 +4,7 @@
  * teacher's language and zone, and reads it in English and in the site's zone. In UTC, it means the same to every site.
  */
 import type { TableRow } from '../../formats/tables.ts';
-import { formatUtc, parseMoment, withPlainDates } from '../../time/moments.ts';
+import { formatUtc, parseDateTime, withPlainDates } from '../../time/date-times.ts';
 
 /** A worksheet's column with the time at which each grade or its feedback last changed. */
 export class GradeTimes {
@@ -16,7 +16,7 @@ export class GradeTimes {
     this.#header = header;
     const texts = rows.map((row) => this.#textIn(row));
     const plain = withPlainDates(texts);
-    this.#msByText = new Map(texts.map((text, i) => [text, parseMoment(plain[i] ?? text, zone)]));
+    this.#msByText = new Map(texts.map((text, i) => [text, parseDateTime(plain[i] ?? text, zone)]));
   }
 
   /** Returns `undefined` if the row has no time, or if we can't read it. */

@@ -3,12 +3,12 @@
  * we send times that are too late, and Moodle lets them replace a colleague's grade. If it lies west, Moodle skips our
  * rows. So we compare the times with what we know from elsewhere.
  */
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import type { Results } from '../../formats/results.ts';
 import { rowOf } from '../../publish/export/fill-column.ts';
 import type { Gradebook } from '../../publish/export/gradebook.ts';
 import { dueInText } from '../../time/late.ts';
-import { parseMoment } from '../../time/moments.ts';
+import { parseDateTime } from '../../time/date-times.ts';
 import { offsetAt } from '../../time/zones.ts';
 import { HOUR_MS, MINUTE_MS } from '../lateness.ts';
 import type { GradeTimes } from './export-times.ts';
@@ -32,17 +32,17 @@ export interface Reading {
   readonly arrivals: ReadonlyMap<string, number>;
 }
 
-/** Throws {@link BadGrading} if the worksheet shows another zone. Returns a reminder if it shows none. */
+/** Throws {@link GradingError} if the worksheet shows another zone. Returns a reminder if it shows none. */
 export function checkZone(reading: Reading, results: Results): string[] {
   const { book, zone } = reading;
   if (hasGradeAfterDownload(reading) || hasImportsBeforeExport(reading))
-    throw new BadGrading(
+    throw new GradingError(
       `The times of the grades in ${book.file} are impossible in ${zone}. Set your Moodle profile to that time zone, ` +
         "and check this computer's clock. Then download the worksheet again, and grade again.",
     );
   const shown = zoneOfLateWork(reading, results);
   if (shown === 'other')
-    throw new BadGrading(
+    throw new GradingError(
       `The late work in ${book.file} doesn't fit the due date in ${zone}. Set your Moodle profile to that time zone, ` +
         'and give Moodle the same due date as grading.yaml. Then download the worksheet again, and grade again.',
     );
@@ -69,7 +69,7 @@ function hasImportsBeforeExport({ book, times, zone, arrivals }: Reading): boole
 /** A duration such as `2 hours late` is the same in every zone. Added to the due date, it gives the true time. */
 function zoneOfLateWork({ book, zone }: Reading, { labs }: Results): 'same' | 'other' | undefined {
   const late = book.roster.flatMap(({ handedIn = '', lateness, presence }) => {
-    const listedMs = parseMoment(handedIn, zone);
+    const listedMs = parseDateTime(handedIn, zone);
     // A student's own due date is in the profile's zone too, and a draft is overdue until the download.
     if (listedMs === undefined || lateness?.due !== undefined || presence?.state === 'draft') return [];
     return lateness?.lateBy.length ? [{ listedMs, lateBy: lateness.lateBy }] : [];

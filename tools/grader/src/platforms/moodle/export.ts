@@ -2,13 +2,13 @@ import { tokensOf } from '@lockstep/runs';
 import { stringify } from 'csv-stringify/sync';
 import { basename } from 'node:path';
 import { headerFor } from '../../read/lists/roster-columns.ts';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import { GradeTimes } from './export-times.ts';
 import { checkZone } from './export-zone.ts';
 import { participantNumber, worksheetLayout, type WorksheetLayout } from './worksheet.ts';
 import type { SubmissionResult } from '../../formats/results.ts';
 import { meansWork, namesLab } from '../../reconcile/column-lab.ts';
-import type { Exported, Exporter, ExportInput } from '../../publish/export/export-input.ts';
+import type { ExportedFile, Exporter, ExportInput } from '../../publish/export/export-input.ts';
 import { fillColumn } from '../../publish/export/fill-column.ts';
 import { Gradebook, linesOf, readGradebook, type Download } from '../../publish/export/gradebook.ts';
 import { zoneOfLists } from '../../publish/export/newer-work.ts';
@@ -27,7 +27,7 @@ export const moodle: Exporter = {
 };
 
 /** Fills in a Moodle grading worksheet, in any language. */
-function fillMoodleWorksheet(input: ExportInput): Exported {
+function fillMoodleWorksheet(input: ExportInput): ExportedFile {
   const download = readGradebook(input, 'Moodle');
   const { file, table } = download;
   const layout = worksheetLayout(table);
@@ -105,24 +105,25 @@ function gradeColumns(
   named: string | undefined,
 ): { grade: string; maximum: string } {
   const chosen = headerFor(headers, [named ?? 'Grade']);
-  if (named !== undefined && chosen === undefined) throw new BadGrading(`${file} has no column "${named}".`);
+  if (named !== undefined && chosen === undefined)
+    throw new GradingError(`${file} has no column "${named}".`);
   if (layout !== undefined) {
     if (layout.maximum === undefined) throw takesNoPoints(file);
     if (named !== undefined && chosen !== layout.grade)
-      throw new BadGrading(`Moodle imports points only from the column "${layout.grade}".`);
+      throw new GradingError(`Moodle imports points only from the column "${layout.grade}".`);
     return { grade: layout.grade, maximum: layout.maximum };
   }
   // In another language, the maximum is known only by its place after the grade.
   const next = chosen === undefined ? undefined : headers[headers.indexOf(chosen) + 1];
   const maximum = headerFor(headers, ['Maximum grade']) ?? next;
   if (chosen !== undefined && maximum !== undefined) return { grade: chosen, maximum };
-  throw new BadGrading(
+  throw new GradingError(
     `${file} isn't a Moodle grading worksheet. Download one from Moodle and pass it with --roster.`,
   );
 }
 
-function takesNoPoints(file: string): BadGrading {
-  return new BadGrading(
+function takesNoPoints(file: string): GradingError {
+  return new GradingError(
     `The assignment of ${file} uses a scale or has no grade, so Moodle would skip all points. In its settings, set ` +
       'the type of the grade to "Point". Then download the worksheet again.',
   );
@@ -140,7 +141,7 @@ function refuseOtherAssignment({ file, roster }: Gradebook, { results, column }:
   if (titlesIn(basename(file)).some((title) => meansWork(title, results))) return;
   const isNamed = namesLab(basename(file), { id, title: id });
   if (!isNamed && shapeOf(basename(file)).includes(shapeOf(id)))
-    throw new BadGrading(
+    throw new GradingError(
       `${file} seems to be the worksheet of an assignment other than ${id}. To use it anyway, add --column.`,
     );
   // Moodle numbers the students anew for each assignment. Work from elsewhere may have been graded with any
@@ -149,7 +150,7 @@ function refuseOtherAssignment({ file, roster }: Gradebook, { results, column }:
     ({ exportName }) => isNamed || exportName?.includes('_assignsubmission'),
   );
   if (!witnesses.some((row) => roster.some(({ id: participant }) => hasParticipant(row, participant))))
-    throw new BadGrading(
+    throw new GradingError(
       `Nothing shows that ${file} is the worksheet of ${id}. If it is, name it "${id}.csv", or add --column.`,
     );
 }

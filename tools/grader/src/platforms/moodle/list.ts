@@ -1,7 +1,7 @@
 import { claim, type ListedLateness, type Range } from '../../formats/claims.ts';
 import { hold, type Hold } from '../../formats/holds.ts';
 import { until, type Timing } from '../../time/timing.ts';
-import { parseExtension } from '../../time/moments.ts';
+import { parseExtension } from '../../time/date-times.ts';
 import { DAY_MS, toLocal } from '../../time/zones.ts';
 import {
   HOUR_MS,

@@ -196,14 +196,14 @@ const LEFT_ALONE: Readonly<Record<Refusal, Wording>> = {
 };
 
 /** A student whose cell is left alone. */
-export interface LeftOut {
+export interface SkippedStudent {
   readonly id: string;
   /** Their name, with the gradebook's points and ours. */
   readonly text: string;
 }
 
 /** `--overwrite all` would also replace what people have typed for other students, so we spell out the ids. */
-function adviceOn(refusal: Refusal, students: readonly LeftOut[]): string | undefined {
+function adviceOn(refusal: Refusal, students: readonly SkippedStudent[]): string | undefined {
   if (refusal !== 'unclear') return LEFT_ALONE[refusal].advice;
   const words = students.map(({ id }) => (/^[\w.-]+$/.test(id) ? id : `"${id}"`));
   const flags = words.map((word) => `--overwrite ${word}`).join(' ');
@@ -211,7 +211,7 @@ function adviceOn(refusal: Refusal, students: readonly LeftOut[]): string | unde
 }
 
 /** Names the students who are left out. Each piece of advice follows the reasons that it's for. */
-export function notesOnRefusals(left: ReadonlyMap<Refusal, readonly LeftOut[]>): string[] {
+export function notesOnRefusals(left: ReadonlyMap<Refusal, readonly SkippedStudent[]>): string[] {
   const byAdvice = Map.groupBy(left, ([refusal, students]) => adviceOn(refusal, students));
   return [...byAdvice].flatMap(([advice, refusals]) => [
     ...refusals.map(([refusal, students]) =>

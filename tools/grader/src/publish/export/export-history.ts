@@ -12,7 +12,7 @@ import { toJson } from '@lockstep/runs';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import { MINUTE_MS } from '../../platforms/lateness.ts';
 import { readText } from '../../formats/tables.ts';
 
@@ -46,14 +46,14 @@ type WrittenCell = z.infer<typeof cellSchema>;
 /** What a folder's exports last wrote into each cell of a platform's gradebook. */
 export type ExportHistory = readonly WrittenCell[];
 
-/** Reads the history of a results folder. Throws {@link BadGrading} if it's damaged. */
+/** Reads the history of a results folder. Throws {@link GradingError} if it's damaged. */
 export function readExportHistory(folder: string): ExportHistory {
   const file = join(folder, FILE);
   if (!existsSync(file)) return [];
   try {
     return historySchema.parse(JSON.parse(readText(file))).cells;
   } catch {
-    throw new BadGrading(
+    throw new GradingError(
       `Can't read ${file}. If you delete it, exports leave all points alone that are already in the gradebook.`,
     );
   }

@@ -1,4 +1,4 @@
-import type { PageSpeech } from '../report/language.ts';
+import type { PageLocalizer } from '../report/language.ts';
 import type { Results, Times } from '../../formats/results.ts';
 import type { RosterColumns } from '../../formats/schema.ts';
 import type { ExportHistory } from './export-history.ts';
@@ -32,7 +32,7 @@ export interface ExportInput {
   /** The students whose points are replaced even if we didn't write them, or `['all']`. */
   readonly overwrite?: readonly string[];
   /** The language of the students' pages, and of the notes that quote a hold. The default is English. */
-  readonly speech?: PageSpeech;
+  readonly speech?: PageLocalizer;
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
@@ -46,7 +46,7 @@ export interface GradebookChange {
 }
 
 /** An exported file, with notes for the teacher. */
-export interface Exported {
+export interface ExportedFile {
   readonly content: string | Uint8Array;
   readonly notes: readonly string[];
   /** For a platform's gradebook, the old and new points of each student, in the gradebook's order. */
@@ -59,8 +59,8 @@ export interface Exported {
 export interface Exporter {
   /** A short description for the list of formats. */
   readonly about: string;
-  /** Throws `BadGrading` if the format needs more information. */
-  readonly write: (input: ExportInput) => Exported;
+  /** Throws `GradingError` if the format needs more information. */
+  readonly write: (input: ExportInput) => ExportedFile;
   /** The format may report the tests' score before a person has given the other points. */
   readonly isFeedback?: true;
 }

@@ -9,7 +9,7 @@ import { shortPoints } from '@lockstep/runs';
 import { hasName, personFinder, type KnownPerson } from '../../read/lists/find-people.ts';
 import { findInRoster } from '../../read/lists/roster.ts';
 import type { RosterEntry } from '../../formats/roster-entry.ts';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import type { Results, SubmissionResult } from '../../formats/results.ts';
 import type { Person } from '../../formats/submission.ts';
 import type { TableRow } from '../../formats/tables.ts';
@@ -22,7 +22,7 @@ import {
   obstacleToImport,
   pointsIn,
   verdictOn,
-  type LeftOut,
+  type SkippedStudent,
   type Refusal,
   type Target,
 } from './cell-rules.ts';
@@ -39,7 +39,7 @@ const ALL = 'all';
 const ZEROS = 'zeros';
 
 /** A column with its new points. */
-export interface Filled {
+export interface FilledColumn {
   /** The rows of the students whose points change. */
   readonly rows: readonly TableRow[];
   readonly changes: readonly GradebookChange[];
@@ -49,8 +49,8 @@ export interface Filled {
   readonly arrivals: ReadonlyMap<string, number>;
 }
 
-/** Puts the settled grades into a column. Throws {@link BadGrading}. */
-export function fillColumn(input: ExportInput, book: Gradebook, column: Target): Filled {
+/** Puts the settled grades into a column. Throws {@link GradingError}. */
+export function fillColumn(input: ExportInput, book: Gradebook, column: Target): FilledColumn {
   const target = { ...column, possible: maximumOf(column, input) };
   const { results, notes } = resultsFor(input, target);
   const { byEntry, unknown } = match(input, book, byMember(results));
@@ -59,7 +59,7 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
   const isOverwritten = overwrittenIn(book, input.overwrite);
   const filled = new Map<number, string>();
   const changes: GradebookChange[] = [];
-  const left = new Map<Refusal, LeftOut[]>();
+  const left = new Map<Refusal, SkippedStudent[]>();
   const doubted: RosterEntry[] = [];
   for (const entry of book.roster) {
     const result = byEntry.get(entry);
@@ -142,7 +142,7 @@ function historyOf(
     decimals,
   });
   if (history.isStale)
-    throw new BadGrading(
+    throw new GradingError(
       `${file} is older than your last export, so it lacks any points that were changed since. Download the ` +
         'gradebook again.',
     );
@@ -152,11 +152,11 @@ function historyOf(
 /** `--out-of` is only for a column without a maximum. */
 function maximumOf({ header, possible }: Target, { outOf }: ExportInput): number {
   if (outOf === undefined || possible === 0 || possible === outOf) return outOf ?? possible;
-  throw new BadGrading(`The column "${header}" has a maximum of ${possible}. Remove --out-of.`);
+  throw new GradingError(`The column "${header}" has a maximum of ${possible}. Remove --out-of.`);
 }
 
-function hasNoMaximum({ file }: Gradebook, { header }: Target, { possible }: SubmissionResult): BadGrading {
-  return new BadGrading(
+function hasNoMaximum({ file }: Gradebook, { header }: Target, { possible }: SubmissionResult): GradingError {
+  return new GradingError(
     `${file} has no maximum for the column "${header}". Give it with --out-of, such as --out-of ` +
       `${shortPoints(possible)} for Lockstep's own points.`,
   );
@@ -193,7 +193,7 @@ function overwrittenIn(
     .map((student) => {
       const entry = findInRoster(roster, [student]);
       if (entry !== undefined) return entry;
-      throw new BadGrading(`"${student}" isn't exactly one student in ${file}. Give --overwrite their id.`);
+      throw new GradingError(`"${student}" isn't exactly one student in ${file}. Give --overwrite their id.`);
     });
   return (entry, verdict) => named.includes(entry) || (verdict === 'late-zero' && typed.includes(ZEROS));
 }
@@ -231,7 +231,7 @@ function match(
   const hasNoWork = (row: SubmissionResult): boolean =>
     isAbsent(row) || row.labs.every(({ status, hash }) => status === 'not-graded' && hash === undefined);
   if (byEntry.values().every(hasNoWork))
-    throw new BadGrading(
+    throw new GradingError(
       `No submission belongs to a student in ${file}, so there is nothing to export. Check that it's ` +
         'the gradebook of this class.',
     );
@@ -271,7 +271,7 @@ function peopleOf({ name, students = [{ id: name }], aliases = [] }: SubmissionR
 function oneOf(first: SubmissionResult | undefined, second: SubmissionResult): SubmissionResult {
   if (first === undefined || second.status === 'not-graded') return second;
   if (first.status === 'not-graded' || first.points === second.points) return first;
-  throw new BadGrading(
+  throw new GradingError(
     `${first.name} and ${second.name} belong to the same student but have different points. Delete the ` +
       'wrong one and grade again.',
   );

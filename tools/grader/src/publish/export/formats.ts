@@ -7,7 +7,7 @@ import { classroom50 } from '../../platforms/classroom50/export.ts';
 import { gradescope } from '../../platforms/gradescope/export.ts';
 import { moodle } from '../../platforms/moodle/export.ts';
 import { toCtrf } from './ctrf.ts';
-import type { Exported, Exporter, ExportInput } from './export-input.ts';
+import type { ExportedFile, Exporter, ExportInput } from './export-input.ts';
 import { forStudents } from './for-students.ts';
 import { toGradebookCsv } from './gradebook-csv.ts';
 import { notesOnHeld, withPendingHeld } from './held.ts';
@@ -40,8 +40,8 @@ export const EXPORT_FORMATS = {
 /** See {@link EXPORT_FORMATS}. */
 export type ExportFormat = keyof typeof EXPORT_FORMATS;
 
-/** Converts results to another program's format. Throws `BadGrading` if the format needs more information. */
-export function exportResults(format: ExportFormat, input: ExportInput): Exported {
+/** Converts results to another program's format. Throws `GradingError` if the format needs more information. */
+export function exportResults(format: ExportFormat, input: ExportInput): ExportedFile {
   const { write, isFeedback }: Exporter = EXPORT_FORMATS[format];
   const all = isFeedback ? input.results : withPendingHeld(input.results);
   const results = input.labs === undefined ? all : selectLabs(all, input.labs);

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { parseRoster, type Roster } from '../../read/lists/roster.ts';
 import { headerFor, ID, ROSTER_HEADERS } from '../../read/lists/roster-columns.ts';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import type { RosterColumns } from '../../formats/schema.ts';
 import { spreadsheetText } from '../../formats/spreadsheet-text.ts';
 import {
@@ -22,13 +22,13 @@ export interface Download {
   readonly table: Table;
 }
 
-/** Reads the file of `--roster`. Throws {@link BadGrading}. */
+/** Reads the file of `--roster`. Throws {@link GradingError}. */
 export function readGradebook(
   { roster: file, encoding, columns = {} }: ExportInput,
   platform: string,
 ): Download {
   if (file === undefined)
-    throw new BadGrading(
+    throw new GradingError(
       `${platform} can only import its own gradebook. Download it and pass it with --roster.`,
     );
   const known = [...ROSTER_HEADERS, ...Object.values(columns).flat()];
@@ -95,7 +95,7 @@ export class Gradebook {
         ].find((found) => found.length > 0) ?? [];
       if (own !== undefined && more.length === 0) return own;
       if (own === undefined) throw columnMissing(`${this.file} has no column "${column}".`, headers);
-      throw new BadGrading(
+      throw new GradingError(
         `${this.file} has several columns "${column}". Use the full title, such as "${own}".`,
       );
     }
@@ -108,12 +108,14 @@ export class Gradebook {
       const [own, ...more] = meant.length === 0 && labs === undefined ? chosen : meant;
       if (own !== undefined && more.length === 0) return own;
       if (own === undefined) throw columnMissing(`${this.file} has no column for ${id}.`, possible);
-      throw new BadGrading(`Choose the column for ${id} with --column, among these: ${possible.join(', ')}.`);
+      throw new GradingError(
+        `Choose the column for ${id} with --column, among these: ${possible.join(', ')}.`,
+      );
     }
     const [only, ...others] = labs !== undefined && meant.length > 0 ? meant : possible;
     if (only === undefined) throw columnMissing(`${this.file} has no assignment column.`, []);
     if (others.length > 0)
-      throw new BadGrading(
+      throw new GradingError(
         `Choose the column for the points with --column. ${this.file} has several: ${possible.join(', ')}.`,
       );
     if (hasOnlyNames(shortTitle(only), results)) return only;
@@ -125,19 +127,19 @@ export class Gradebook {
   amount(text: string, column: string): number {
     const amount = text === '' ? 0 : parseAmount(text);
     if (amount !== undefined) return amount;
-    throw new BadGrading(
+    throw new GradingError(
       `${this.file} has "${text}" under ${column}. That isn't a number.${adviceOnAmount(text)}`,
     );
   }
 }
 
 /** The gradebook is often older than the assignment. Choosing another column would then overwrite other points. */
-function columnMissing(problem: string, others: readonly string[]): BadGrading {
+function columnMissing(problem: string, others: readonly string[]): GradingError {
   const choice =
     others.length === 0
       ? ''
       : ` If the column has another name, choose it with --column: ${others.join(', ')}.`;
-  return new BadGrading(
+  return new GradingError(
     `${problem} Create the assignment on your platform, and download the gradebook again.${choice}`,
   );
 }

@@ -4,7 +4,7 @@ import type { Hold } from '../../formats/holds.ts';
 import type { Results, SubmissionResult } from '../../formats/results.ts';
 import { groupHeld } from '../../settle/held.ts';
 import { doubtsOnPending } from '../../settle/manual-points.ts';
-import type { PageSpeech } from '../report/language.ts';
+import type { PageLocalizer } from '../report/language.ts';
 
 const TO_GIVE_ZERO = 'To give them 0, add this line under `accept` in grading.yaml, and grade again:';
 
@@ -32,7 +32,7 @@ export function holdsOn({ holds = [] }: SubmissionResult, labs: readonly string[
 }
 
 /** Tells the teacher why one number can't stand for this row. Returns `undefined` if it can. */
-export function whyNoScore(row: SubmissionResult, speech: PageSpeech | undefined): string | undefined {
+export function whyNoScore(row: SubmissionResult, speech: PageLocalizer | undefined): string | undefined {
   const members = row.members ?? [];
   const [doubt] = [row, ...members].flatMap(({ holds = [] }) => holds);
   if (isHeld(row)) return joinSaid([`${fullName(row)} has no score to export.`, doubt?.text ?? ''], speech);
@@ -41,7 +41,7 @@ export function whyNoScore(row: SubmissionResult, speech: PageSpeech | undefined
 }
 
 /** Names the students whose grades are held, with one line for each reason. */
-export function notesOnHeld({ submissions }: Results, speech: PageSpeech | undefined): string[] {
+export function notesOnHeld({ submissions }: Results, speech: PageLocalizer | undefined): string[] {
   return groupHeld(submissions).map(({ reason: id, title, text, advice, grades, accept }) => {
     const students = grades.map(({ row }) => fullName(row)).join(', ');
     // The title of missing work has the number of students, and its line is the step.
@@ -53,6 +53,6 @@ export function notesOnHeld({ submissions }: Results, speech: PageSpeech | undef
 }
 
 /** Translates each sentence before joining them, because no translation fits the whole. */
-function joinSaid(sentences: readonly string[], speech: PageSpeech | undefined): string {
+function joinSaid(sentences: readonly string[], speech: PageLocalizer | undefined): string {
   return sentences.map((sentence) => speech?.say(sentence) ?? sentence).join(' ');
 }

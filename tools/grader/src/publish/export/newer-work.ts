@@ -1,7 +1,7 @@
 import type { Results, SubmissionResult } from '../../formats/results.ts';
 import type { RosterEntry } from '../../formats/roster-entry.ts';
 import { dueInText } from '../../time/late.ts';
-import { parseMoment } from '../../time/moments.ts';
+import { parseDateTime } from '../../time/date-times.ts';
 import type { ExportInput } from './export-input.ts';
 
 /** True if a gradebook's row shows a submission that is newer than the graded one. */
@@ -11,7 +11,7 @@ export function hasNewerWork(
   { results, times }: ExportInput,
 ): boolean {
   const isAfter = (known: readonly string[], own: string): boolean => {
-    const [listedMs = -Infinity, ...knownMs] = [handedIn, ...known].map((text) => parseMoment(text, own));
+    const [listedMs = -Infinity, ...knownMs] = [handedIn, ...known].map((text) => parseDateTime(text, own));
     return knownMs.every((ms) => ms === undefined || listedMs > ms);
   };
   // Without a late policy, the grader reads all times as UTC.

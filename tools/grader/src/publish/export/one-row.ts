@@ -10,7 +10,7 @@ import {
 } from '@lockstep/runs';
 import { formatMs } from '@lockstep/test-harness/text';
 import { describeFailure, headline } from '@lockstep/test-harness/trace';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import { isSearch } from '../../settings/search-plan.ts';
 import type { ExportInput } from './export-input.ts';
 import { say } from '../report/language.ts';
@@ -27,7 +27,7 @@ import { hasNotRun, NOT_RUN } from '../report/cause.ts';
 /**
  * Returns the only row of the results, for a format that has one score. Of a group, that may be one chosen member's.
  *
- * @throws {@link BadGrading} unless there is exactly one row, or if the teacher chose a row that has no score.
+ * @throws {@link GradingError} unless there is exactly one row, or if the teacher chose a row that has no score.
  */
 export function onlyRow(
   { results: { submissions }, isExcerpt, speech }: ExportInput,
@@ -36,14 +36,14 @@ export function onlyRow(
   const [only, ...others] = submissions;
   if (only === undefined || others.length > 0) {
     const count = submissions.length;
-    throw new BadGrading(
+    throw new GradingError(
       `${format} takes one submission, but the results have ${count}. Choose one with --student.`,
     );
   }
   const [member, ...mates] = only.members ?? [];
   const row = member !== undefined && mates.length === 0 ? member : only;
   const refusal = isExcerpt === true ? whyNoScore(row, speech) : undefined;
-  if (refusal !== undefined) throw new BadGrading(refusal);
+  if (refusal !== undefined) throw new GradingError(refusal);
   return row;
 }
 

@@ -1,5 +1,5 @@
 import { roundPoints, shortPoints, sum } from '@lockstep/runs';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import { hold } from '../../formats/holds.ts';
 import type { LabResult, Results, SubmissionResult } from '../../formats/results.ts';
 import { holdsOn } from './held.ts';
@@ -7,12 +7,12 @@ import { holdsOn } from './held.ts';
 /** The value of `--lab` that asks for the total. */
 const ALL = 'all';
 
-/** Narrows results to some of their labs, each with its own late penalty. Throws {@link BadGrading}. */
+/** Narrows results to some of their labs, each with its own late penalty. Throws {@link GradingError}. */
 export function selectLabs(results: Results, ids: readonly string[]): Results {
   const known = results.labs.map(({ id }) => id);
   const unknown = ids.find((id) => id !== ALL && !known.includes(id));
   if (unknown !== undefined)
-    throw new BadGrading(`The results have no lab "${unknown}". They have ${known.join(', ')}.`);
+    throw new GradingError(`The results have no lab "${unknown}". They have ${known.join(', ')}.`);
   if (ids.includes(ALL) || known.every((id) => ids.includes(id))) return results;
   const hasOneDate = hasOneDueDate(results);
   return {

@@ -2,7 +2,7 @@ import { safeFolderName } from '@lockstep/runs';
 import { visibleLines, visibleText } from '@lockstep/test-harness/trace';
 import { strToU8, zipSync } from 'fflate/browser';
 import type { VNode } from 'preact';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import { hasNotRun } from '../report/cause.ts';
 import { renderDocument } from '../report/document.tsx';
 import {
@@ -12,27 +12,27 @@ import {
   describeHandedIn,
   outOf,
   say,
-  speaking,
+  renderInLanguage,
   formatPoints,
   titlesOf,
-  type PageSpeech,
+  type PageLocalizer,
 } from '../report/language.ts';
 import { LabRemarks } from '../report/lab-remarks.tsx';
 import type { Results, SubmissionResult, Times } from '../../formats/results.ts';
 import { canvasUpload, EPOCH, feedbackAs, PAGE } from '../../platforms/canvas/export-pages.ts';
-import type { Exported, ExportInput } from './export-input.ts';
+import type { ExportedFile, ExportInput } from './export-input.ts';
 import { isHeld, notesOnHeld } from './held.ts';
 import { isFromMoodle, moodleNameOf } from '../../platforms/moodle/export-pages.ts';
 import { summaryOf } from './summary.ts';
 import { explain, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';
 import { describeRemedies } from '../../score/remedies.ts';
-import { homeCommand, OTHER_SEEDS } from './home-commands.ts';
+import { localCommand, OTHER_SEEDS } from './local-commands.ts';
 
 /**
  * Makes a zip with a page for each student, named so that the platform can match it. Canvas imports the zip as
  * comments, Moodle as feedback files. A held grade gets no page.
  */
-export function toStudentPages({ results, times, speech, wholeClass = results }: ExportInput): Exported {
+export function toStudentPages({ results, times, speech, wholeClass = results }: ExportInput): ExportedFile {
   const files = new Map<string, Uint8Array>();
   const byHand: string[] = [];
   const isForMoodle = isFromMoodle(wholeClass);
@@ -40,7 +40,7 @@ export function toStudentPages({ results, times, speech, wholeClass = results }:
     const html = renderStudentPage(results, row, speech, times);
     const upload = canvasUpload(row);
     const lines =
-      upload === undefined ? [] : speaking(speech, () => renderText(results, row, times)).split('\n');
+      upload === undefined ? [] : renderInLanguage(speech, () => renderText(results, row, times)).split('\n');
     const feedback = upload === undefined ? undefined : feedbackAs(upload, { html, lines });
     const name = isForMoodle
       ? moodleNameOf(row, wholeClass)
@@ -59,7 +59,7 @@ export function toStudentPages({ results, times, speech, wholeClass = results }:
   for (const [i, member] of members.entries())
     files.set(byHandPage(`member-${ids[i]}`), strToU8(renderStudentPage(results, member, speech, times)));
   if (files.size === 0)
-    throw new BadGrading(['There is no page to write.', ...notesOnHeld(results, speech)].join('\n'));
+    throw new GradingError(['There is no page to write.', ...notesOnHeld(results, speech)].join('\n'));
   const ofMembers = `These group members have their own points, and a page in by-hand: ${ids.join(', ')}.`;
   const note = isForMoodle
     ? `Moodle can't match a page to ${byHand.join(', ')}. Their pages are in the folder by-hand. ` +
@@ -96,7 +96,7 @@ function pageName(exportName: string): string {
 function renderText(results: Results, row: SubmissionResult, times: Times | undefined): string {
   const tests = reportedTests(results, row).flatMap((test) => {
     if (test.result === undefined) return [];
-    const home = homeCommand(row, test);
+    const home = localCommand(row, test);
     const details = [
       test.result.status === 'pass' ? '' : test.id,
       ...explain(row, test).split('\n').map(say),
@@ -141,10 +141,10 @@ function factsOf(results: Results, row: SubmissionResult, times: Times | undefin
 export function renderStudentPage(
   results: Results,
   row: SubmissionResult,
-  speech?: PageSpeech,
+  speech?: PageLocalizer,
   times?: Times,
 ): string {
-  return speaking(speech, () => {
+  return renderInLanguage(speech, () => {
     const title = titlesOf(results);
     return renderDocument(title, <StudentPage results={results} row={row} title={title} times={times} />);
   });
@@ -203,7 +203,7 @@ function classOf({ result, points }: ReportedTest): string {
 }
 
 function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: ReportedTest }): VNode {
-  const home = homeCommand(row, test);
+  const home = localCommand(row, test);
   const text = explain(row, test);
   const stack = test.result?.failure?.stack ?? '';
   // `explain` decides whether the student may see the stack.

@@ -3,7 +3,7 @@ import { toJson } from '@lockstep/runs';
 import { basename, dirname, join, relative } from 'node:path';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { renderRunPage, viewOfFailure } from '@lockstep/viewer';
-import type { PageSpeech } from '../report/language.ts';
+import type { PageLocalizer } from '../report/language.ts';
 
 /** The file name of the class report in a results folder. */
 export const REPORT = 'report.html';
@@ -16,7 +16,7 @@ export async function writeFailure(
   folder: string,
   path: string,
   failure: Failure,
-  speech?: PageSpeech,
+  speech?: PageLocalizer,
   reportName = REPORT,
 ): Promise<void> {
   writeWhole(join(folder, path), toJson(failure), { isPrivate: true });

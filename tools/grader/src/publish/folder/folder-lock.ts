@@ -12,7 +12,7 @@ import {
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 
 /*
  * Only one grading at a time may update a results folder. To take the lock, a process creates a file with a unique
@@ -34,7 +34,7 @@ const held = new Set<string>();
 
 /** The exclusive right to update a results folder. */
 export interface FolderLock {
-  /** Throws {@link BadGrading} if another grading has taken the lock over. */
+  /** Throws {@link GradingError} if another grading has taken the lock over. */
   assertHeld(): void;
   release(): void;
 }
@@ -76,8 +76,8 @@ function create(folder: string, name: string): void {
   }
 }
 
-function unwritable(folder: string, error: unknown): BadGrading {
-  return new BadGrading(`The results cannot be written to ${folder}: ${(error as Error).message}`);
+function unwritable(folder: string, error: unknown): GradingError {
+  return new GradingError(`The results cannot be written to ${folder}: ${(error as Error).message}`);
 }
 
 /** Describes another live process that holds or wants the lock. Deletes the files of dead processes. */
@@ -125,7 +125,7 @@ function hold(folder: string, name: string, isNewFolder: boolean): FolderLock {
       const error = renew();
       if (error === undefined) return;
       if (error.code !== 'ENOENT') throw unwritable(folder, error);
-      throw new BadGrading(
+      throw new GradingError(
         `Another grading took over ${folder} while this one was paused, so these results weren't saved. ` +
           'Run the command again; it reuses the finished runs.',
       );

@@ -22,7 +22,7 @@ const ENTRIES = new Set([
  * Keeps other accounts out of existing results, which a copy or a clone may have opened. `--out` can name a folder
  * that has other uses, so the folder itself is closed only if it holds nothing else.
  */
-export function closeResults(folder: string): void {
+export function makeResultsPrivate(folder: string): void {
   const names = readdirSync(folder).filter((name) => !name.startsWith('.lock'));
   const own = names.filter((name) => ENTRIES.has(name));
   for (const name of own) closeToOthers(join(folder, name));

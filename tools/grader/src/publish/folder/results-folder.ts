@@ -3,11 +3,11 @@ import { safeFolderName, toJson } from '@lockstep/runs';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseFailure, type Failure } from '@lockstep/test-harness/trace';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import { readResults, readTimes } from '../../formats/read-results.ts';
-import type { PageSpeech } from '../report/language.ts';
+import type { PageLocalizer } from '../report/language.ts';
 import { renderReport } from '../report/page.tsx';
-import type { Graded, Results, Times } from '../../formats/results.ts';
+import type { GradedClass, Results, Times } from '../../formats/results.ts';
 import type { Similarity } from '../../similarity/similarity.ts';
 import { StoredCode } from '../../similarity/stored-code.ts';
 import { FAILURES, REPORT } from './failure-pages.ts';
@@ -29,13 +29,13 @@ export class ResultsFolder {
   /** The output of a grading in progress. */
   readonly unfinished: UnfinishedFolder;
 
-  readonly #speech: PageSpeech | undefined;
+  readonly #speech: PageLocalizer | undefined;
   #results: Results | undefined;
   #times: Times | undefined;
   #version = '';
 
   /** @param speech the language of the pages, if not English. */
-  constructor(path: string, speech?: PageSpeech) {
+  constructor(path: string, speech?: PageLocalizer) {
     this.path = resolve(path);
     this.#speech = speech;
     this.unfinished = new UnfinishedFolder(join(this.path, UNFINISHED), speech);
@@ -140,7 +140,7 @@ export class ResultsFolder {
   }
 
   /**
-   * Writes the results and the report, and moves the failure files into place. Throws {@link BadGrading} if the
+   * Writes the results and the report, and moves the failure files into place. Throws {@link GradingError} if the
    * folder isn't writable.
    *
    * @param updated the rows that this grading wrote. Other rows keep their failure files. Default: all.
@@ -150,7 +150,7 @@ export class ResultsFolder {
       results,
       times,
       similarity,
-    }: Pick<Graded, 'results' | 'times'> & { readonly similarity?: Similarity | undefined },
+    }: Pick<GradedClass, 'results' | 'times'> & { readonly similarity?: Similarity | undefined },
     updated?: ReadonlySet<string>,
   ): Promise<void> {
     try {
@@ -168,7 +168,7 @@ export class ResultsFolder {
       writeWhole(join(this.path, RESULTS), toJson(results), PRIVATE);
       this.unfinished.end();
     } catch (error) {
-      throw new BadGrading(`The results cannot be written to ${this.path}: ${(error as Error).message}`);
+      throw new GradingError(`The results cannot be written to ${this.path}: ${(error as Error).message}`);
     }
   }
 

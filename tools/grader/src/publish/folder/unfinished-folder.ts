@@ -2,7 +2,7 @@ import { writeWhole } from '@lockstep/files';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseFailure, type Failure } from '@lockstep/test-harness/trace';
-import type { PageSpeech } from '../report/language.ts';
+import type { PageLocalizer } from '../report/language.ts';
 import { renderReport } from '../report/page.tsx';
 import type { Results } from '../../formats/results.ts';
 import { pageOf, REPORT, writeFailure } from './failure-pages.ts';
@@ -14,7 +14,7 @@ import { pageOf, REPORT, writeFailure } from './failure-pages.ts';
 const PAUSE = 30;
 
 /** The minimum time between updates. */
-const LEAST_PAUSE_MS = 5000;
+const MIN_PAUSE_MS = 5000;
 
 /**
  * Holds the output of a grading in progress, so that the previous results stay intact until it finishes. Failure
@@ -22,11 +22,11 @@ const LEAST_PAUSE_MS = 5000;
  */
 export class UnfinishedFolder {
   readonly path: string;
-  readonly #speech: PageSpeech | undefined;
+  readonly #speech: PageLocalizer | undefined;
   readonly #kept = new Set<string>();
   #nextPageAt = 0;
 
-  constructor(path: string, speech?: PageSpeech) {
+  constructor(path: string, speech?: PageLocalizer) {
     this.path = path;
     this.#speech = speech;
   }
@@ -55,7 +55,7 @@ export class UnfinishedFolder {
       isScratch: true,
     });
     const now = performance.now();
-    this.#nextPageAt = now + Math.max(LEAST_PAUSE_MS, PAUSE * (now - started));
+    this.#nextPageAt = now + Math.max(MIN_PAUSE_MS, PAUSE * (now - started));
   }
 
   /** Creates this folder. While it exists, an export refuses the results. */

@@ -4,13 +4,13 @@ import { say, formatPoints } from './language.ts';
 const BARS = 10;
 
 /** A student's earned and possible points. */
-export interface Earned {
+export interface EarnedPoints {
   readonly points: number;
   readonly possible: number;
 }
 
 /** A histogram of the class's points in steps of 10 %, with mean and median. */
-export function Distribution({ earned }: { readonly earned: readonly Earned[] }): VNode | null {
+export function Distribution({ earned }: { readonly earned: readonly EarnedPoints[] }): VNode | null {
   if (earned.length === 0) return null;
   const points = earned.map((one) => one.points).sort((a, b) => a - b);
   const mean = points.reduce((sum, one) => sum + one, 0) / points.length;

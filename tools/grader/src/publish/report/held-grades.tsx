@@ -13,7 +13,7 @@ import {
 import { anchorOf, say } from './language.ts';
 
 /** A group with more students than this is folded, so that the other reasons stay in view. */
-const MOST_OPEN = 8;
+const MAX_OPEN = 8;
 
 /** The held grades, grouped by reason, each with the step that settles it. */
 export function HeldGrades({ results }: { readonly results: Results }): VNode | null {
@@ -50,7 +50,7 @@ function Group({ group: { title, text, advice, grades, accept } }: { readonly gr
     <li class="failure odd">
       <h3>{say(title)}</h3>
       {text !== undefined && <p>{visibleText(say(text))}</p>}
-      {grades.length <= MOST_OPEN ? (
+      {grades.length <= MAX_OPEN ? (
         students
       ) : (
         <details>

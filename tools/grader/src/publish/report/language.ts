@@ -4,12 +4,12 @@ import type { RunView } from '@lockstep/viewer';
 import { visibleText } from '@lockstep/test-harness/trace';
 import { createHash } from 'node:crypto';
 import { deductorInText, dueInText } from '../../time/late.ts';
-import { formatTime } from '../../time/moments.ts';
+import { formatTime } from '../../time/date-times.ts';
 import type { SubmissionResult, TestResult } from '../../formats/results.ts';
 import type { Results } from '../../formats/results.ts';
 
 /** A language for pages other than English. */
-export interface PageSpeech {
+export interface PageLocalizer {
   /** The HTML language tag, such as `zh-CN`. */
   readonly tag: string;
   readonly say: (text: string | Sentence) => string;
@@ -18,10 +18,10 @@ export interface PageSpeech {
 }
 
 /** The language of the page being rendered. Rendering is synchronous, so a module variable is safe. */
-let speech: PageSpeech | undefined;
+let speech: PageLocalizer | undefined;
 
 /** Renders a page in the given language. */
-export function speaking(given: PageSpeech | undefined, makePage: () => string): string {
+export function renderInLanguage(given: PageLocalizer | undefined, makePage: () => string): string {
   speech = given;
   try {
     return makePage();

@@ -8,6 +8,6 @@ export const LARGE_CLASS = 60;
  * Wraps markup in an HTML comment, so that the browser skips it until our script expands it. Double dashes are
  * escaped, because they could end the comment.
  */
-export function later(content: VNode): string {
+export function deferredMarkup(content: VNode): string {
   return `<!--${renderToString(content).replaceAll('--', '&#45;&#45;')}-->`;
 }

@@ -17,7 +17,7 @@ import type {
 } from '../../formats/results.ts';
 import { lateLabel } from '../../time/late.ts';
 import { outOf, say, anchorOf, formatInterval, formatPoints, peopleOf } from './language.ts';
-import { LARGE_CLASS, later } from './later.tsx';
+import { LARGE_CLASS, deferredMarkup } from './later.tsx';
 import { forTeacher, hasNotRun, NOT_RUN } from './cause.ts';
 
 type LabColumn = Results['labs'][number];
@@ -139,7 +139,7 @@ function SubmissionRow({ submission, lab, items, isLater }: RowProps): VNode {
         {cells}
       </tr>
     );
-  return <tr dangerouslySetInnerHTML={{ __html: renderToString(head) + later(cells) }} />;
+  return <tr dangerouslySetInnerHTML={{ __html: renderToString(head) + deferredMarkup(cells) }} />;
 }
 
 interface HeadProps {

@@ -2,7 +2,7 @@ import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import type { SubmissionResult } from '../../formats/results.ts';
 import { renderDocument } from './document.tsx';
-import { peopleOf, say, speaking, type PageSpeech } from './language.ts';
+import { peopleOf, say, renderInLanguage, type PageLocalizer } from './language.ts';
 
 /** A question about a statement of a student's code. */
 export interface Question {
@@ -32,8 +32,8 @@ export interface Sheet {
 const CONTEXT = { before: 10, after: 6, characters: 240 };
 
 /** Renders a student's sheet, which has no answers. */
-export function renderSheet({ row, questions }: Sheet, speech?: PageSpeech): string {
-  return speaking(speech, () =>
+export function renderSheet({ row, questions }: Sheet, speech?: PageLocalizer): string {
+  return renderInLanguage(speech, () =>
     renderDocument(
       say('Questions about your code'),
       <main>
@@ -48,8 +48,8 @@ export function renderSheet({ row, questions }: Sheet, speech?: PageSpeech): str
 }
 
 /** Renders the teacher's copy of all sheets. */
-export function renderAnswers(sheets: readonly Sheet[], speech?: PageSpeech): string {
-  return speaking(speech, () =>
+export function renderAnswers(sheets: readonly Sheet[], speech?: PageLocalizer): string {
+  return renderInLanguage(speech, () =>
     renderDocument(
       say('Oral check: questions and answers'),
       <main>

@@ -7,7 +7,7 @@ import { Distribution } from './distribution.tsx';
 import { renderDocument } from './document.tsx';
 import { HardestTests } from './hardest-tests.tsx';
 import { HeldGrades } from './held-grades.tsx';
-import { say, speaking, type PageSpeech, titlesOf } from './language.ts';
+import { say, renderInLanguage, type PageLocalizer, titlesOf } from './language.ts';
 import { LARGE_CLASS } from './later.tsx';
 import { bySuite } from './by-suite.ts';
 import { Matrix } from './matrix.tsx';
@@ -26,10 +26,10 @@ export function renderReport(
   results: Results,
   times?: Times,
   all?: number,
-  speech?: PageSpeech,
+  speech?: PageLocalizer,
   similarity?: Similarity,
 ): string {
-  return speaking(speech, () =>
+  return renderInLanguage(speech, () =>
     renderDocument(
       say(`Lockstep report: ${titlesOf(results)}`),
       <Report results={results} times={times} all={all} similarity={similarity} />,

@@ -31,7 +31,7 @@ import {
   formatPoints,
   peopleOf,
 } from './language.ts';
-import { later } from './later.tsx';
+import { deferredMarkup } from './later.tsx';
 import { pageOf } from './matrix.tsx';
 import { causeOf, forTeacher, hasNotRun, NOT_RUN } from './cause.ts';
 
@@ -50,7 +50,7 @@ export function SubmissionSection({ results, submission, isLater }: SectionProps
   const frame = { class: 'submission', id: anchorOf(submission.name) };
   const content = <Scores results={results} submission={submission} />;
   if (!isLater) return <section {...frame}>{content}</section>;
-  return <section {...frame} dangerouslySetInnerHTML={{ __html: later(content) }} />;
+  return <section {...frame} dangerouslySetInnerHTML={{ __html: deferredMarkup(content) }} />;
 }
 
 function Scores({ results, submission }: RowProps): VNode {

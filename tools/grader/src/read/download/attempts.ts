@@ -6,7 +6,7 @@ import { isOtherSource } from '@lockstep/test-harness/runner';
 import { readdirSync, type Dirent } from 'node:fs';
 import { join } from 'node:path';
 import { contentOf } from './file-digests.ts';
-import { parseMoment } from '../../time/moments.ts';
+import { parseDateTime } from '../../time/date-times.ts';
 import { exportNameOf } from '../../platforms/export-names.ts';
 import type { Person } from '../../formats/submission.ts';
 import type { ExportName } from '../../platforms/platform.ts';
@@ -26,7 +26,7 @@ export interface Upload {
 }
 
 /** What counts of one student's attempts. */
-export interface Chosen {
+export interface ChosenAttempt {
   readonly uploads: readonly Upload[];
   /** The archive or folder that the uploads correct. */
   readonly earlier?: Upload;
@@ -41,10 +41,10 @@ export interface Chosen {
 }
 
 /** Chooses among the uploads of one student. If the attempts can't be put in order, it returns all uploads. */
-export function chooseAttempt(found: readonly Upload[]): Chosen {
+export function chooseAttempt(found: readonly Upload[]): ChosenAttempt {
   const all = withoutOriginals(found);
   const times = [...new Set(all.map(({ known }) => known.attempt ?? ''))];
-  const msOf = (time: string): number => parseMoment(time, 'Z') ?? NaN;
+  const msOf = (time: string): number => parseDateTime(time, 'Z') ?? NaN;
   const isOrdered = times.every((time) => !Number.isNaN(msOf(time)));
   const attempts = (isOrdered ? times.sort((a, b) => msOf(b) - msOf(a)) : [undefined]).map((time) => {
     const items = all.filter(({ known }) => time === undefined || known.attempt === time);
@@ -91,7 +91,7 @@ function withoutOriginals(uploads: readonly Upload[]): Upload[] {
 function withEarlier(
   own: readonly Upload[],
   attempts: readonly (readonly Upload[])[],
-): Pick<Chosen, 'uploads' | 'earlier'> {
+): Pick<ChosenAttempt, 'uploads' | 'earlier'> {
   const uploads = [...own];
   if (own.some((one) => isWhole(one) || UNREADABLE_WORK.test(one.item.name))) return { uploads };
   const isOther = own.some(isInOtherLanguage) && !own.some(isTypeScript);
@@ -152,7 +152,7 @@ const RECEIPT_BYTES = 8192;
  * language. The student's own text comes after the first empty line. It may have any bytes, which must not stop the
  * grading of the class.
  */
-function readReceipt(receipt: Upload | undefined): Pick<Chosen, 'person' | 'handedIn'> {
+function readReceipt(receipt: Upload | undefined): Pick<ChosenAttempt, 'person' | 'handedIn'> {
   if (receipt?.item.isFile() !== true) return {};
   const [top = ''] = decodeLossy(readStart(receipt.path, RECEIPT_BYTES))
     .slice(0, 2000)
@@ -166,6 +166,6 @@ function readReceipt(receipt: Upload | undefined): Pick<Chosen, 'person' | 'hand
   const isReadable = name !== undefined && !name.includes('\ufffd');
   return {
     ...(isOwn && isReadable ? { person: { id, name } } : {}),
-    ...(parseMoment(local, 'Z') === undefined ? {} : { handedIn: local }),
+    ...(parseDateTime(local, 'Z') === undefined ? {} : { handedIn: local }),
   };
 }

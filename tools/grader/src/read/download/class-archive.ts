@@ -1,4 +1,4 @@
-import { PastLimit, readLimited } from '@lockstep/files';
+import { SizeLimitError, readLimited } from '@lockstep/files';
 import { isUtf8 } from 'node:buffer';
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -55,7 +55,8 @@ export function filesIn(path: string): UnzipFileInfo[] {
     unzipSync(readLimited(path, CLASS_ZIP_LIMITS.size), {
       filenameDecoder,
       filter: (file) => {
-        if (files.push(file) > CLASS_ZIP_LIMITS.entries) throw new PastLimit(`${path} has too many files.`);
+        if (files.push(file) > CLASS_ZIP_LIMITS.entries)
+          throw new SizeLimitError(`${path} has too many files.`);
         return false;
       },
     });

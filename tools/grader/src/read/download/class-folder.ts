@@ -4,7 +4,7 @@ import { readdirSync, existsSync, type Dirent } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ARCHIVE_NAME, isIgnored, show } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
-import { chooseAttempt, type Chosen, type Upload } from './attempts.ts';
+import { chooseAttempt, type ChosenAttempt, type Upload } from './attempts.ts';
 import { remarksOnIgnored, type Remarks } from './ignored-files.ts';
 import { hold, type Hold } from '../../formats/holds.ts';
 import { exportNameOf, platformIdOf, readExportNames } from '../../platforms/export-names.ts';
@@ -32,7 +32,7 @@ interface Pile {
   /** Files that cannot be graded. */
   readonly others: string[];
   /** Set if the platform exports each attempt separately. */
-  attempt?: Chosen;
+  attempt?: ChosenAttempt;
 }
 
 type Problem = Pick<Submission, 'problem' | 'hasSeveral'>;
@@ -90,7 +90,7 @@ export class ClassFolder {
     pile.files.getOrInsert(file, []).push(join(this.#folder, name));
   }
 
-  #sort(item: Dirent, path: string, known: ExportName | undefined, attempt?: Chosen): void {
+  #sort(item: Dirent, path: string, known: ExportName | undefined, attempt?: ChosenAttempt): void {
     const isArchive = item.isFile() && ARCHIVE_NAME.test(item.name);
     if (known === undefined && !item.isDirectory() && !isArchive) {
       this.#strays.push(item.name);

@@ -1,6 +1,6 @@
 /* Tells whether uploads on the disk are the same. */
 import { isIgnored } from '@lockstep/test-harness/load';
-import type { Handin } from '@lockstep/test-harness/runner';
+import type { SubmissionLocation } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -10,9 +10,9 @@ import { downloadOf } from '../../platforms/platforms.ts';
 import { downloadIdOf } from './unpack-class.ts';
 
 /** Of a larger file, only the size counts. */
-const MOST_BYTES = 20 << 20;
+const MAX_BYTES = 20 << 20;
 /** Deeper folders hold no code that we grade. */
-const MOST_DEPTH = 20;
+const MAX_DEPTH = 20;
 
 /** Digests names and contents. It leaves out times, which change when a folder is copied. */
 export function digestOfFiles(paths: readonly string[], depth = 0): string {
@@ -24,10 +24,10 @@ export function contentOf(path: string, depth = 0): string | number {
   try {
     const stats = lstatSync(path);
     if (stats.isFile())
-      return stats.size > MOST_BYTES
+      return stats.size > MAX_BYTES
         ? stats.size
         : createHash('sha256').update(readFileSync(path)).digest('hex');
-    const names = stats.isDirectory() && depth < MOST_DEPTH ? readdirSync(path) : [];
+    const names = stats.isDirectory() && depth < MAX_DEPTH ? readdirSync(path) : [];
     const inner = names.filter((name) => !isIgnored(name)).map((name) => join(path, name));
     return digestOfFiles(inner, depth + 1);
   } catch {
@@ -37,14 +37,14 @@ export function contentOf(path: string, depth = 0): string | number {
 }
 
 /** Digests each file of a submission, whatever its name and its folder are. */
-export function contentsOf({ path, files }: Handin): string[] {
+export function contentsOf({ path, files }: SubmissionLocation): string[] {
   const all = [...(files?.values() ?? [path])].flatMap((one) => filesUnder(one, 0));
   return [...new Set(all.map((file) => digest(contentOf(file)).slice(0, 12)))].sort();
 }
 
 function filesUnder(path: string, depth: number): string[] {
   try {
-    if (!lstatSync(path).isDirectory() || depth === MOST_DEPTH) return [path];
+    if (!lstatSync(path).isDirectory() || depth === MAX_DEPTH) return [path];
     const names = readdirSync(path).filter((name) => !isIgnored(name));
     return names.flatMap((name) => filesUnder(join(path, name), depth + 1));
   } catch {

@@ -3,14 +3,14 @@ import { ARCHIVE_NAME, INGEST_LIMITS, isIgnored, show } from '@lockstep/test-har
 import { isUtf8 } from 'node:buffer';
 import { readdirSync, type Dirent } from 'node:fs';
 import { join, relative } from 'node:path';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import { hold, type Hold } from '../../formats/holds.ts';
 
-/** Throws {@link BadGrading} for a garbled name in a class's folder, because the names identify the students. */
+/** Throws {@link GradingError} for a garbled name in a class's folder, because the names identify the students. */
 export function refuseGarbledNames(folder: string): void {
   const garbled = readdirSync(folder, 'buffer').find((name) => !isUtf8(name));
   if (garbled === undefined) return;
-  throw new BadGrading(
+  throw new GradingError(
     `${relative(process.cwd(), folder) || '.'} has names that aren't UTF-8, such as ${show(garbled.toString())}. ` +
       "Some versions of unzip garble them. Grade the platform's zip itself, or rename these files.",
   );

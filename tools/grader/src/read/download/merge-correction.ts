@@ -1,7 +1,7 @@
 import { isInOtherLanguage, locateEntry, ownLayersOf } from '@lockstep/runs';
 import { basename, posix } from 'node:path';
-import { othersAfter, placedOver, Refusal, show, type Sources } from '@lockstep/test-harness/load';
-import { LANGUAGE_FILES, type Handin, type LabInfo } from '@lockstep/test-harness/runner';
+import { othersAfter, overlayFiles, Refusal, show, type Sources } from '@lockstep/test-harness/load';
+import { LANGUAGE_FILES, type SubmissionLocation, type LabInfo } from '@lockstep/test-harness/runner';
 import type { LabPlan } from '../../settings/plan.ts';
 import { followImports } from './plain-code.ts';
 import { earlierName } from './renamed-files.ts';
@@ -12,7 +12,7 @@ import { earlierName } from './renamed-files.ts';
  */
 
 /** The sources to grade, or a sentence that explains why the correction can't be applied. */
-export type Merged = { readonly sources: Sources } | { readonly problem: string };
+export type MergeResult = { readonly sources: Sources } | { readonly problem: string };
 
 /**
  * Merges a correction into a student's earlier sources. A complete correction replaces them.
@@ -23,7 +23,7 @@ export function mergeCorrection(
   earlier: Sources | undefined,
   correction: Sources,
   plans: readonly LabPlan[],
-): Merged {
+): MergeResult {
   const labs = plans.map(({ lab }) => lab);
   if (isInOtherLanguage(correction)) return mergeGo(earlier, correction, labs);
   const corrected = labs.filter((lab) => hasEntry(lab, correction));
@@ -44,7 +44,7 @@ export function mergeCorrection(
 }
 
 /** Single files in Go replace their namesakes. A folder of packages replaces everything. */
-function mergeGo(earlier: Sources | undefined, correction: Sources, labs: readonly LabInfo[]): Merged {
+function mergeGo(earlier: Sources | undefined, correction: Sources, labs: readonly LabInfo[]): MergeResult {
   const paths = [...correction.files.keys()];
   const isWhole = paths.some(
     (path) => path === LANGUAGE_FILES.manifest || (path.includes('/') && correction.wasFlat !== true),
@@ -54,7 +54,7 @@ function mergeGo(earlier: Sources | undefined, correction: Sources, labs: readon
   const later = { ...correction, others: othersAfter(earlier, correction) };
   if (!paths.some((path) => known.has(posix.basename(path)))) return replaceHelpers(earlier, later, labs);
   try {
-    return { sources: { ...later, files: placedOver(earlier.files, correction.files) } };
+    return { sources: { ...later, files: overlayFiles(earlier.files, correction.files) } };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     return { problem: error.message };
@@ -76,7 +76,11 @@ function isComplete({ lab, layers }: LabPlan, correction: Sources, earlier: Sour
 }
 
 /** Applies a correction without an entry file: each of its files replaces the earlier file of that name. */
-function replaceHelpers(earlier: Sources | undefined, correction: Sources, labs: readonly LabInfo[]): Merged {
+function replaceHelpers(
+  earlier: Sources | undefined,
+  correction: Sources,
+  labs: readonly LabInfo[],
+): MergeResult {
   const files = new Map(earlier?.files);
   const known = earlier === undefined ? [] : [...files.keys(), ...missingImports(earlier, labs)];
   const unplaced: [path: string, text: string][] = [];
@@ -139,7 +143,7 @@ const DEFAULT_EXPORT = /\bexport\s+default\b|\bexport\s*\{[^{}]{0,1000}\bdefault
  * with the same name.
  */
 export function withHelperNames(
-  { files: paths }: Handin,
+  { files: paths }: SubmissionLocation,
   correction: Sources,
   earlier: Sources | undefined,
   labs: readonly LabInfo[],

@@ -52,13 +52,13 @@ export function ownNames(
 const IMPORT = /(?:\bfrom|\bimport)\s*\(?\s*(['"])\.\/([^'"\n]+)\1/g;
 const IMPORT_FROM_ANYWHERE = /(?:\bfrom|\bimport)\s*\(?\s*(['"])(\.\.?\/[^'"\n]+)\1/g;
 /** Larger files are refused anyway. */
-const MOST_BYTES = 1 << 20;
+const MAX_BYTES = 1 << 20;
 
 /** Lists the sibling files that these sources import. */
 function importedNames(paths: readonly string[], pattern = IMPORT): Set<string> {
   const names = new Set<string>();
   for (const path of paths) {
-    if (!/\.m?ts$/i.test(path) || (statSync(path, { throwIfNoEntry: false })?.size ?? Infinity) > MOST_BYTES)
+    if (!/\.m?ts$/i.test(path) || (statSync(path, { throwIfNoEntry: false })?.size ?? Infinity) > MAX_BYTES)
       continue;
     for (const [, , name = ''] of decodeLossy(readFileSync(path)).matchAll(pattern)) {
       names.add(name);

@@ -3,10 +3,10 @@ import { isInOtherLanguage, locateEntry, safeFolderName, toJson, type Engine } f
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix } from 'node:path';
 import { ARCHIVE_NAME, filesToCopy, show, type Sources } from '@lockstep/test-harness/load';
-import type { Handin, LabInfo } from '@lockstep/test-harness/runner';
+import type { SubmissionLocation, LabInfo } from '@lockstep/test-harness/runner';
 import * as z from 'zod';
 import { replacedCode } from '../../migrations/corrections.ts';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import { hold, type Hold } from '../../formats/holds.ts';
 import type { LabPlan } from '../../settings/plan.ts';
 import type { SubmissionResult, Times } from '../../formats/results.ts';
@@ -127,7 +127,7 @@ export class Replacements {
   /**
    * Combines a correction with the work that was last graded for the student.
    *
-   * @throws {@link BadGrading} if the correction can't be used and would wipe out the student's points.
+   * @throws {@link GradingError} if the correction can't be used and would wipe out the student's points.
    */
   async correct(
     engine: Reader,
@@ -139,7 +139,7 @@ export class Replacements {
       row?.labs.some(({ lab, status }) => lab === id && status === 'graded'),
     );
     const unusable = (problem: string, submission = sent): Correction => {
-      if (graded.length > 0) throw new BadGrading(`The results of ${sent.name} are unchanged. ${problem}`);
+      if (graded.length > 0) throw new GradingError(`The results of ${sent.name} are unchanged. ${problem}`);
       return { submission, keep: () => undefined };
     };
     if (sent.problem !== undefined) return unusable(sent.problem);
@@ -353,7 +353,7 @@ export function readRecords(folder: string): Replacement[] {
  * Finds a submission from the path that {@link placeOf} returned. If the path is a single file, the student's other
  * files are included.
  */
-function handinAt(name: string, place: string, labs: readonly LabInfo[]): Handin | undefined {
+function handinAt(name: string, place: string, labs: readonly LabInfo[]): SubmissionLocation | undefined {
   const stats = statSync(place, { throwIfNoEntry: false });
   if (stats === undefined) return undefined;
   if (stats.isDirectory() || ARCHIVE_NAME.test(place)) return { name, path: place };
@@ -363,7 +363,7 @@ function handinAt(name: string, place: string, labs: readonly LabInfo[]): Handin
   return own?.problem === undefined ? own?.handin : undefined;
 }
 
-async function sourcesIn(engine: Reader, handin: Handin): Promise<Sources | undefined> {
+async function sourcesIn(engine: Reader, handin: SubmissionLocation): Promise<Sources | undefined> {
   const read = await engine.readSubmission(handin);
   return read.ok ? read.sources : undefined;
 }
@@ -372,7 +372,7 @@ async function sourcesIn(engine: Reader, handin: Handin): Promise<Sources | unde
  * Lists the files of a submission. We need their times, because overwriting a file doesn't change the time of its
  * folder.
  */
-function pathsIn({ path, files }: Handin, sources: Sources | undefined): string[] {
+function pathsIn({ path, files }: SubmissionLocation, sources: Sources | undefined): string[] {
   if (files !== undefined) return [...files.values()];
   const names = ARCHIVE_NAME.test(path) ? [] : [...(sources?.files.keys() ?? [])];
   return [path, ...names.map((name) => join(path, name))];
@@ -392,7 +392,7 @@ export function noteOn(name: string, file: string): string {
 }
 
 /** The path of a submission, or of its first file. */
-export function placeOf({ path, files }: Handin): string {
+export function placeOf({ path, files }: SubmissionLocation): string {
   const [first = path] = [...(files?.values() ?? [])].sort();
   return first;
 }

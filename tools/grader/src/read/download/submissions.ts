@@ -1,4 +1,4 @@
-import { byName, holdsGo, languageOf, locateEntry, workFolder, type Engine } from '@lockstep/runs';
+import { byName, isGoWorkFolder, languageOf, locateEntry, workFolder, type Engine } from '@lockstep/runs';
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { ARCHIVE_NAME, isIgnored } from '@lockstep/test-harness/load';
@@ -169,7 +169,7 @@ function restOfPackage(path: string): [name: string, path: string][] {
 }
 
 function holdsWork(folder: string, { entry, id }: LabInfo): boolean {
-  if (holdsGo(folder)) return true;
+  if (isGoWorkFolder(folder)) return true;
   return [folder, join(folder, workFolder({ id }))].some(
     (place) =>
       existsSync(join(place, entry)) ||
@@ -199,7 +199,7 @@ function classWithin(folder: string, labs: readonly LabInfo[]): string {
   if (only?.item.isDirectory() !== true || others.length > 0) return folder;
   const inner = join(folder, only.item.name);
   // The packages of one repository in Go would look like several submissions.
-  if (holdsGo(inner)) return folder;
+  if (isGoWorkFolder(inner)) return folder;
   const within = classItems(inner);
   const ids = new Set(within.flatMap(({ known }) => known?.id ?? []));
   if (METADATA_FILES.some((file) => existsSync(join(inner, file))) || ids.size > 1) return inner;

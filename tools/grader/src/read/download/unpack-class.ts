@@ -5,7 +5,7 @@ import { unzipSync, type UnzipFileInfo } from 'fflate/browser';
 import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import type { Submission } from '../../formats/submission.ts';
 import { CLASS_ZIP_LIMITS, filenameDecoder, filesIn } from './class-archive.ts';
 
@@ -19,7 +19,7 @@ const BATCH_BYTES = 64 << 20;
 
 /**
  * Returns the folder with the files of a class's zip. Each download is unpacked only once, so the folder keeps what
- * the teacher changes in it, and a new download disturbs no running grading. Throws {@link BadGrading}.
+ * the teacher changes in it, and a new download disturbs no running grading. Throws {@link GradingError}.
  */
 export function unpackClass(zip: string): string {
   const bytes = readLimited(zip, CLASS_ZIP_LIMITS.size);
@@ -39,7 +39,7 @@ export function unpackClass(zip: string): string {
   } catch (error) {
     // Another grading may have unpacked the same download meanwhile.
     if (existsSync(folder)) return folder;
-    throw new BadGrading(
+    throw new GradingError(
       `${shown(zip)} can't be unpacked. Download it again, into a folder that you can write to. The error was: ` +
         messageOf(error),
     );
@@ -50,13 +50,13 @@ export function unpackClass(zip: string): string {
 function refuseUnsafe(zip: string, files: readonly UnzipFileInfo[]): void {
   const outside = files.find(({ name }) => name.split(/[\\/]/).includes('..'));
   if (outside !== undefined)
-    throw new BadGrading(
+    throw new GradingError(
       `${zip} has a path that leads out of its folder: ${show(outside.name)}. Remove that file.`,
     );
   const { mib } = CLASS_ZIP_LIMITS.size;
   if (files.reduce((total, file) => total + sizeOf(file), 0) <= mib * 2 ** 20) return;
   const largest = files.reduce((one, other) => (sizeOf(other) > sizeOf(one) ? other : one));
-  throw new BadGrading(
+  throw new GradingError(
     `${zip} unpacks to more than ${mib} MiB, the limit for a class's zip. Remove its largest files, such as ` +
       `${show(largest.name)}.`,
   );

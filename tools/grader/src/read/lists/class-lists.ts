@@ -1,5 +1,5 @@
 import { knownPersonOf, personFinder } from './find-people.ts';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import type { UsedList } from './list-doubts.ts';
 import { isDated, openLists, parseList, readSectionLists } from './list-files.ts';
 import { extensionOf, findInRoster, sameStudent, withList, type Roster } from './roster.ts';
@@ -25,7 +25,7 @@ export interface ClassLists {
 }
 
 /**
- * Reads all lists under `roster` in `grading.yaml`, and combines them. Throws {@link BadGrading}.
+ * Reads all lists under `roster` in `grading.yaml`, and combines them. Throws {@link GradingError}.
  *
  * @param shared in a term, how many of the lists serve all assignments.
  * @param leavers students who count as if the first list still had them.
@@ -191,7 +191,7 @@ function compare(file: string, roster: Roster, list: Roster): string[] {
 }
 
 /**
- * A mistyped id may be another student's id. Throws {@link BadGrading} if the line's name or email shows that.
+ * A mistyped id may be another student's id. Throws {@link GradingError} if the line's name or email shows that.
  */
 export function refuseOtherStudent(
   roster: Roster,
@@ -203,7 +203,7 @@ export function refuseOtherStudent(
     const other =
       name === undefined || own.keys.has(plainKey(name)) ? undefined : findInRoster(roster, [name]);
     if (other !== undefined && other !== own)
-      throw new BadGrading(
+      throw new GradingError(
         `${where}: the id belongs to ${own.name ?? own.id} (${own.id}), but ${name} has the id ${other.id}. ` +
           'Correct the line.',
       );

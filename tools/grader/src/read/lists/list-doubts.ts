@@ -2,7 +2,7 @@
 import type { Table } from '../../formats/tables.ts';
 import { otherSettings } from '../../settings/other-settings.ts';
 import type { ReadConfig } from '../../settings/read-settings.ts';
-import { meantColumns } from './unused-columns.ts';
+import { likelyGraderColumns } from './unused-columns.ts';
 
 /** A list, and how the grader reads it. */
 export interface UsedList {
@@ -27,7 +27,7 @@ export function doubtsOnLists(read: ReadConfig, lists: readonly UsedList[]): str
 
 function doubtOnColumns(lists: readonly UsedList[], ignored: readonly string[]): string[] {
   const unread = lists.flatMap(({ file, table, kind, columns }) =>
-    (table === undefined ? [] : meantColumns(table, [...columns, ...ignored], kind !== 'class')).map(
+    (table === undefined ? [] : likelyGraderColumns(table, [...columns, ...ignored], kind !== 'class')).map(
       (title) => ({ file, kind, title }),
     ),
   );

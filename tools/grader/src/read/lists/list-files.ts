@@ -1,7 +1,7 @@
 /* Opens the lists under `roster`, and checks that each is named in the right place: the term or an assignment. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import { readerOfList } from '../../platforms/platforms.ts';
 import { worksheetLayout } from '../../platforms/moodle/worksheet.ts';
 import type { RosterEntry, SectionDue } from '../../formats/roster-entry.ts';
@@ -27,7 +27,7 @@ export interface ListFile {
 type TableFile = ListFile & { readonly table: Table };
 
 /**
- * Opens all lists, and orders those of students as they are to be combined. Throws {@link BadGrading}.
+ * Opens all lists, and orders those of students as they are to be combined. Throws {@link GradingError}.
  *
  * @param shared in a term, how many of the lists serve all assignments.
  */
@@ -43,7 +43,7 @@ export function openLists(
     const namedBy = shared === undefined ? undefined : i < shared ? 'term' : 'assignment';
     if (readerOfList(file) !== undefined) return { file, table: undefined, namedBy, isClass };
     if (isClass && i > 0 && namedBy !== 'term' && !existsSync(file))
-      throw new BadGrading(
+      throw new GradingError(
         `There is no file ${file}. A new list of times and extensions begins with "id,handed in,extra days".`,
       );
     return { file, table: readRosterTable(file, columns, encoding), namedBy, isClass };
@@ -75,14 +75,14 @@ function refuseUnknownColumns(lists: readonly TableFile[], columns: RosterColumn
     .flat()
     .find((own) => lists.every(({ table }) => ownHeader(table.headers, own) === undefined));
   if (unknown === undefined || lists.length === 0) return;
-  throw new BadGrading(
+  throw new GradingError(
     lists
       .map(({ file, table }) => `${file} has no column "${unknown}"; it has ${table.headers.join(', ')}.`)
       .join(' '),
   );
 }
 
-/** Finds the students in a list. Throws {@link BadGrading}. */
+/** Finds the students in a list. Throws {@link GradingError}. */
 export function parseList(
   { file, table, namedBy }: ListFile,
   columns: RosterColumns,
@@ -95,7 +95,7 @@ export function parseList(
   const dated = list.roster.find(isDated);
   if (namedBy === 'term' && dated !== undefined) {
     if (table !== undefined && worksheetLayout(table) === undefined) throw sharedTimeError(dated);
-    throw new BadGrading(
+    throw new GradingError(
       table === undefined
         ? `${file} has the submissions of one assignment. Name it under that assignment's own "roster" instead.`
         : `${file} is the worksheet of one assignment. Name it under that assignment's own "roster" instead.`,
@@ -103,14 +103,14 @@ export function parseList(
   }
   const standing = list.roster.find(({ standingDays }) => standingDays !== undefined);
   if (namedBy === 'assignment' && standing !== undefined)
-    throw new BadGrading(
+    throw new GradingError(
       `${standing.place}: this standing extension would apply to only one assignment. Move it to a list under the ` +
         `term's "roster".`,
     );
   return list;
 }
 
-/** Reads the lists of sections. Throws {@link BadGrading}. */
+/** Reads the lists of sections. Throws {@link GradingError}. */
 export function readSectionLists(
   files: readonly TableFile[],
   own: RosterColumns,
@@ -133,8 +133,8 @@ export function isDated(line: RosterEntry): boolean {
   return (extensionOf(line) ?? line.handedIn) !== undefined;
 }
 
-function sharedTimeError({ place }: { readonly place?: string }): BadGrading {
-  return new BadGrading(
+function sharedTimeError({ place }: { readonly place?: string }): GradingError {
+  return new GradingError(
     `${place}: this time or extension would apply to every assignment. Move it to a list under the ` +
       `assignment's own "roster". Days that hold for the whole term go in a column "standing days".`,
   );

@@ -3,7 +3,7 @@ import { refuseOtherStudent } from './class-lists.ts';
 import { itemNamed } from '../../settings/manual-items.ts';
 import { findInRoster, ownHeader, type Roster } from './roster.ts';
 import { EMAIL, headerFor, ID, NAME } from './roster-columns.ts';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import type { RosterColumns } from '../../formats/schema.ts';
 import {
   adviceOnAmount,
@@ -69,13 +69,13 @@ export function hasOverrides({ headers }: Table): boolean {
 
 function readOverridesTable(file: string, known: string[], encoding: string | undefined): Table {
   if (!existsSync(file))
-    throw new BadGrading(
+    throw new GradingError(
       `There is no file ${file}. A new list of overrides begins with "student,test,points,reason".`,
     );
   return readTable(file, { known, encoding });
 }
 
-/** Reads a file of overrides. Throws {@link BadGrading}. */
+/** Reads a file of overrides. Throws {@link GradingError}. */
 export function readOverrides(file: string, encoding?: string, options: OverridesOptions = {}): Override[] {
   const { roster = [], id = [], items = [] } = options;
   const table = readOverridesTable(file, [...Object.values(COLUMNS), id].flat(), encoding);
@@ -87,7 +87,7 @@ export function readOverrides(file: string, encoding?: string, options: Override
   const missing = [...names].flatMap(([column, header]) => (header === undefined ? [column] : []));
   if (missing.length > 0) {
     const needed = [...names.keys()].join(', ');
-    throw new BadGrading(`${file} has no column "${missing.join('", "')}"; it needs ${needed}.`);
+    throw new GradingError(`${file} has no column "${missing.join('", "')}"; it needs ${needed}.`);
   }
   const optional = new Map(
     Object.entries(OPTIONAL).map(([column, usual]) => [column, headerFor(headers, usual)]),
@@ -111,11 +111,11 @@ export function readOverrides(file: string, encoding?: string, options: Override
     // A teacher may list the whole class first, and fill in the points while reading.
     if (item !== undefined && cell('points') === '') return [];
     const points = shareIn(where, cell('points'));
-    if (cell('student') === '') throw new BadGrading(`${where}: an override needs a student.`);
+    if (cell('student') === '') throw new GradingError(`${where}: an override needs a student.`);
     if (cell('reason') === '' && item === undefined)
-      throw new BadGrading(`${where}: an override needs a reason.`);
+      throw new GradingError(`${where}: an override needs a reason.`);
     if (/^\d{1,2}$/.test(cell('reason')))
-      throw new BadGrading(
+      throw new GradingError(
         `${where}: the reason is "${cell('reason')}". If the points have a decimal comma, ` +
           'write a point instead, and add a reason.',
       );
@@ -138,7 +138,7 @@ export function readOverrides(file: string, encoding?: string, options: Override
       );
     const key = `${plainKey(override.student)} ${override.target.toLowerCase()}`;
     if (seen.has(key)) {
-      throw new BadGrading(
+      throw new GradingError(
         `${where}: there is already an override of ${override.target} for ${override.student}.`,
       );
     }
@@ -150,39 +150,39 @@ export function readOverrides(file: string, encoding?: string, options: Override
 function scopeIn(where: string, text: string): Pick<Override, 'isPersonal'> {
   if (text === '') return {};
   if (/^(?:student|group|team)$/i.test(text)) return { isPersonal: text.toLowerCase() === 'student' };
-  throw new BadGrading(`${where}: the scope is "${text}", but must be "student", "group" or empty.`);
+  throw new GradingError(`${where}: the scope is "${text}", but must be "student", "group" or empty.`);
 }
 
 function bonusIn(where: string, text: string): Pick<Override, 'isBonus'> {
   if (/^(?:no|false)?$/i.test(text)) return {};
   if (/^(?:yes|true|x)$/i.test(text)) return { isBonus: true };
-  throw new BadGrading(`${where}: the bonus is "${text}", but must be "yes", "no" or empty.`);
+  throw new GradingError(`${where}: the bonus is "${text}", but must be "yes", "no" or empty.`);
 }
 
 function shareIn(where: string, text: string): Pick<Override, 'points' | 'outOf'> {
   const [, part, whole] = /^(\S+)\s+(?:out\s+)?of\s+(\S+)$/i.exec(text) ?? [];
   if (part === undefined || whole === undefined) return { points: pointsIn(where, text) };
   const outOf = pointsIn(where, whole);
-  if (outOf === 0) throw new BadGrading(`${where}: "${text}" is not a number of points.`);
+  if (outOf === 0) throw new GradingError(`${where}: "${text}" is not a number of points.`);
   return { points: pointsIn(where, part), outOf };
 }
 
 function pointsIn(where: string, text: string): number {
   if (/^[+\-−–±]\s*\d/.test(text.normalize('NFKC')))
-    throw new BadGrading(
+    throw new GradingError(
       `${where}: "${text}" has a sign, but an override replaces the points instead of adding to them. Write the ` +
         'points that the student should get.',
     );
   const points = parseAmount(text);
   if (points !== undefined) return points;
-  throw new BadGrading(`${where}: "${text}" is not a number of points.${adviceOnAmount(text)}`);
+  throw new GradingError(`${where}: "${text}" is not a number of points.${adviceOnAmount(text)}`);
 }
 
 /**
  * Corrects the spelling of students and tests in the overrides. Spreadsheets strip leading zeros from ids, and people
  * write `Total` for `total`.
  */
-export function asNamed(
+export function normalizeOverrideNames(
   overrides: readonly Override[],
   roster: Roster,
   targets: readonly string[],

@@ -1,11 +1,11 @@
 import type { Extension, RosterEntry } from '../../formats/roster-entry.ts';
-import { parseMoment, withPlainDates } from '../../time/moments.ts';
+import { parseDateTime, withPlainDates } from '../../time/date-times.ts';
 import { participantNumber, worksheetLayout } from '../../platforms/moodle/worksheet.ts';
 import { claimsInLine } from '../../platforms/platforms.ts';
 import { presenceIn, presenceInColumns } from '../../platforms/presence.ts';
 import * as usual from './roster-columns.ts';
 import type { RosterColumns } from '../../formats/schema.ts';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import {
   adviceOnAmount,
   parseAmount,
@@ -34,18 +34,18 @@ export interface ReadRoster {
 const STAFF =
   /^(instructor|teacher|professor|ta|hta|teaching assistant|head ta|reader|grader|designer|observer)$/i;
 
-/** Reads the class list. Throws {@link BadGrading}. */
+/** Reads the class list. Throws {@link GradingError}. */
 export function readRoster(file: string, columns: RosterColumns = {}, encoding?: string): ReadRoster {
   return parseRoster(file, readRosterTable(file, columns, encoding), columns, true);
 }
 
-/** Reads a list of students without interpreting its cells. Throws {@link BadGrading}. */
+/** Reads a list of students without interpreting its cells. Throws {@link GradingError}. */
 export function readRosterTable(file: string, columns: RosterColumns, encoding: string | undefined): Table {
   return readTable(file, { known: [...usual.ROSTER_HEADERS, ...Object.values(columns).flat()], encoding });
 }
 
 /**
- * Finds the students in a list. Throws {@link BadGrading}.
+ * Finds the students in a list. Throws {@link GradingError}.
  *
  * @param isFirst false for a further list, which may be empty, and may identify students by name.
  */
@@ -87,7 +87,7 @@ export function parseRoster(
   }
   // An empty roster would silently turn off the checks for missing and late work.
   if (entries.size === 0 && isFirst)
-    throw new BadGrading(
+    throw new GradingError(
       `${file} has no students under its header ` +
         `(${table.titles.join(', ')})${left.length > 0 ? `; skipped as non-students: ${left.join(', ')}` : ''}.`,
     );
@@ -148,7 +148,7 @@ function placesIn(file: string, table: Table, columns: RosterColumns, isFirst: b
   const id =
     find(usual.ID, columns.id) ?? sheet?.id ?? student ?? (isFirst || email !== undefined ? undefined : name);
   if (id === undefined && email === undefined) {
-    throw new BadGrading(
+    throw new GradingError(
       `${file} has no id column; it has ${headers.join(', ') || 'no header'}. Add a header line, or name ` +
         'the id column in grading.yaml under roster: columns: id.',
     );
@@ -200,7 +200,7 @@ function refuseNameless(where: string, row: TableRow, name: string, at: Places):
     .find((text) => /[1-9]/.test(text));
   // A line that has only a number of days is the sum of its column.
   if (value !== undefined && (name + cell(row, at.section) !== '' || parseAmount(value) === undefined))
-    throw new BadGrading(
+    throw new GradingError(
       `${where}: there is no id, so "${value}" would count for nobody. Add the student's id.`,
     );
 }
@@ -239,7 +239,7 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
   if (id === undefined || id === '') return undefined;
   const rounded = ids.find((one) => /^\d([.,]\d+)?E\+\d+$/i.test(one));
   if (rounded !== undefined)
-    throw new BadGrading(`${where}: a spreadsheet has rounded the id "${rounded}". Export the list again.`);
+    throw new GradingError(`${where}: a spreadsheet has rounded the id "${rounded}". Export the list again.`);
   const [group, github] = [plainNumber(cell(row, at.group)), plainNumber(cell(row, at.github))];
   const repository = repositoryOf(row, at);
   const [status = '', ...remarks] = cell(row, at.status).split(' - ');
@@ -297,7 +297,7 @@ function forTheTerm(
   const days = daysIn(text) ?? -1;
   // A spreadsheet keeps a date as a large number.
   if (days < 0 || days >= 1000)
-    throw new BadGrading(`${where}: "${text}" isn't a number of extra days.${adviceOnAmount(text)}`);
+    throw new GradingError(`${where}: "${text}" isn't a number of extra days.${adviceOnAmount(text)}`);
   return { ...(days > 0 && { standingDays: days }), ...(section !== '' && { sections: [section] }) };
 }
 
@@ -318,7 +318,7 @@ const NO_GROUP = /^(not a member of any group|member of more than one group)/i;
 /** Placeholders for "no time", such as the dash that platforms write. */
 const NO_TIME = /^(?:[-–—]|no|none|n\/a)?$/i;
 
-/** Reads a line's submission time and extension. Throws {@link BadGrading}. */
+/** Reads a line's submission time and extension. Throws {@link GradingError}. */
 export function timesOf(
   where: string,
   row: TableRow,
@@ -330,9 +330,9 @@ export function timesOf(
   const isDate = /\d{4}/.test(extra) && (daysIn(extra) ?? Infinity) >= 1000;
   const extraDays = isDate ? 0 : daysIn(extra);
   if (extraDays === undefined || extraDays < 0)
-    throw new BadGrading(`${where}: "${extra}" isn't a number of extra days.${adviceOnAmount(extra)}`);
+    throw new GradingError(`${where}: "${extra}" isn't a number of extra days.${adviceOnAmount(extra)}`);
   if (extraDays > 0 && /hours|\bhrs\b|\(h\)/i.test(at.extraDays ?? ''))
-    throw new BadGrading(
+    throw new GradingError(
       `${where}: an extension can't be in hours. Name the column "extra days", and give days or the new date and ` +
         'time. Then remove "extraDays" from "columns" in grading.yaml.',
     );
@@ -353,7 +353,7 @@ function daysIn(text: string): number | undefined {
 
 /** Finds the date in `Submitted - Extension granted until: Monday, 5 October 2026, 11:59 PM`, in any language. */
 function extensionIn(status: string): string | undefined {
-  return status.split(' - ').find((part) => parseMoment(part, 'Z') !== undefined);
+  return status.split(' - ').find((part) => parseDateTime(part, 'Z') !== undefined);
 }
 
 /** Returns the repository's name. Classroom 50 gives it only as part of a URL. */
@@ -368,8 +368,8 @@ function repositoryOf(row: TableRow, { repository }: Places): string {
  */
 function merged(where: string, one: RosterEntry, other: RosterEntry): RosterEntry {
   if (one.name !== undefined && other.name !== undefined && one.name !== other.name)
-    throw new BadGrading(`${where}: ${one.name} and ${other.name} have the same id, "${one.id}".`);
-  const timeOf = ({ handedIn = '' }: RosterEntry): number => parseMoment(handedIn, 'Z') ?? -Infinity;
+    throw new GradingError(`${where}: ${one.name} and ${other.name} have the same id, "${one.id}".`);
+  const timeOf = ({ handedIn = '' }: RosterEntry): number => parseDateTime(handedIn, 'Z') ?? -Infinity;
   const both = timeOf(other) > timeOf(one) ? { ...one, ...other } : { ...other, ...one };
   const { extraDays: _, extendedTo: __, ...rest } = both;
   const { extraDays, extendedTo } = extensionOf(other) === undefined ? one : other;

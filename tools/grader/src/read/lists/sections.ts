@@ -1,10 +1,10 @@
 /* A list of sections gives each a due date of its own. The class list says who is in which. */
 import { withoutZeros } from '@lockstep/runs';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import type { SectionDue } from '../../formats/roster-entry.ts';
 import type { RosterColumns } from '../../formats/schema.ts';
 import { plainNumber, type Table } from '../../formats/tables.ts';
-import { parseExtension } from '../../time/moments.ts';
+import { parseExtension } from '../../time/date-times.ts';
 import * as usual from './roster-columns.ts';
 import { extensionOf, ownHeader, timesOf, withResolvedDates, type Roster } from './roster.ts';
 
@@ -25,7 +25,7 @@ export function listsSections({ headers }: Table, columns: RosterColumns): boole
   return headers.length === 2 || has(usual.EXTRA_DAYS, usual.EXTENDED_TO, usual.DUE_DATE);
 }
 
-/** Reads each section's extra days or due date. Throws {@link BadGrading}. */
+/** Reads each section's extra days or due date. Throws {@link GradingError}. */
 export function parseSections(file: string, table: Table, columns: RosterColumns): ReadSections {
   const { headers } = table;
   const name = usual.headerFor(headers, usual.SECTION) ?? '';
@@ -39,9 +39,9 @@ export function parseSections(file: string, table: Table, columns: RosterColumns
     const line: SectionDue = { section: row[name] ?? '', place, ...timesOf(place, row, at) };
     const { section, extendedTo } = line;
     if (extendedTo !== undefined && parseExtension(extendedTo, { zone: 'Z', dueMs: 0 }) === undefined)
-      throw new BadGrading(`${place}: "${extendedTo}" isn't a clear date. Write it as 2026-10-01 23:59.`);
+      throw new GradingError(`${place}: "${extendedTo}" isn't a clear date. Write it as 2026-10-01 23:59.`);
     if (extensionOf(lines.get(keyOf(section)) ?? line) !== extensionOf(line))
-      throw new BadGrading(`${place}: the section "${section}" has two due dates. Keep only one.`);
+      throw new GradingError(`${place}: the section "${section}" has two due dates. Keep only one.`);
     lines.set(keyOf(section), line);
   }
   return { lines: [...lines.values()], columns: [name, ...Object.values(at).flatMap((one) => one ?? [])] };

@@ -8,10 +8,10 @@ import { join, relative, resolve, sep } from 'node:path';
 import type { Person } from '../../formats/submission.ts';
 import { testIdsOf } from '../../formats/merge-rows.ts';
 import { latePolicy, textOfPolicy } from '../../time/late.ts';
-import { needsOf, spendDays, type Need } from '../../time/term-needs.ts';
+import { lateDayNeedsOf, spendDays, type LateDayNeed } from '../../time/term-needs.ts';
 import type { Results, SubmissionResult } from '../../formats/results.ts';
 import { readResults } from '../../formats/read-results.ts';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import type { ReadConfig } from '../../settings/read-settings.ts';
 import { findInRoster, type Roster } from './roster.ts';
 import { plainKey } from '../../formats/tables.ts';
@@ -46,7 +46,7 @@ export interface TermContext {
 }
 
 /**
- * Works out how many late days the earlier assignments use. Throws {@link BadGrading}.
+ * Works out how many late days the earlier assignments use. Throws {@link GradingError}.
  *
  * @param out this grading's folder. It and the later folders don't count, so a regrade gives the same points.
  */
@@ -76,11 +76,11 @@ export function readTermDays(
     const results = resultsIn(folder);
     const { name, dueMs } = read.assignments?.find((one) => one.results === folder) ?? {};
     if (results === undefined && name !== undefined)
-      throw new BadGrading(
-        `The term's allowance for late work depends on ${name}. Grade it first, into ${shown(folder)}.`,
+      throw new GradingError(
+        `The term's allowance for late work depends on ${name}. Grade it first, into ${displayPath(folder)}.`,
       );
     if (results === undefined)
-      throw new BadGrading(
+      throw new GradingError(
         `termLateDays: can't read the results in ${folder}. Grade the assignments in the listed order, each with ` +
           'its folder as --out.',
       );
@@ -88,7 +88,7 @@ export function readTermDays(
     const mayBeLate = ({ late, handedInAt = '' }: SubmissionResult): boolean =>
       dueMs !== undefined && (late !== undefined || Date.parse(handedInAt) > dueMs);
     if (results.submissions.some(mayBeLate) && results.labs.some((lab) => hasOtherPolicy(lab, read, folder)))
-      throw new BadGrading(otherPolicyNote(folder));
+      throw new GradingError(otherPolicyNote(folder));
     for (const { student, row } of everybodyIn(results)) if (isOpen(row)) unsettled.push(student);
     term = withAssignment(term, results);
   }
@@ -108,12 +108,12 @@ export function readTermDays(
 /** Stored days can't be converted into hours. */
 function refuseOtherUnit(results: Results, { unit }: TermDays, folder: string): void {
   if (results.termLateDays?.unit !== unit && results.submissions.some(({ late }) => late !== undefined))
-    throw new BadGrading(otherPolicyNote(folder));
+    throw new GradingError(otherPolicyNote(folder));
 }
 
 /** Asks for a regrade of results whose late days are out of date. */
 function otherPolicyNote(folder: string): string {
-  return `${shown(folder)} has another due date or late penalty than the settings. Grade it again.`;
+  return `${displayPath(folder)} has another due date or late penalty than the settings. Grade it again.`;
 }
 
 /** Lists the folders that the settings name for the results of the term, in order. */
@@ -142,16 +142,16 @@ function placeInTerm(
       earlier: folders,
       notes: [],
       doubts: [
-        `termLateDays doesn't list ${shown(out)}, so the late days before and after this assignment are unknown. ` +
+        `termLateDays doesn't list ${displayPath(out)}, so the late days before and after this assignment are unknown. ` +
           'Add that folder under "results", or name one of the listed folders with --out.',
       ],
     };
   return {
     earlier: before(folder),
     notes: [
-      `For late days, this is the assignment of ${shown(folder)}. Only results in that folder count for later ones.`,
+      `For late days, this is the assignment of ${displayPath(folder)}. Only results in that folder count for later ones.`,
       ...(existsSync(join(folder, 'replacements'))
-        ? [`The corrected submissions in ${shown(folder)} don't apply here.`]
+        ? [`The corrected submissions in ${displayPath(folder)} don't apply here.`]
         : []),
     ],
   };
@@ -163,7 +163,7 @@ export function resultsIn(folder: string): Results | undefined {
 }
 
 /** A path as messages print it. */
-export function shown(folder: string): string {
+export function displayPath(folder: string): string {
   return relative(process.cwd(), folder) || '.';
 }
 
@@ -185,14 +185,14 @@ function isOpen({ holds = [] }: SubmissionResult): boolean {
   return holds.some(({ reason }) => reason !== 'excused');
 }
 
-function usedBy(term: TermDays, student: Person, needs: readonly Need[]): number {
+function usedBy(term: TermDays, student: Person, needs: readonly LateDayNeed[]): number {
   return sum([...spendDays(needs, daysLeft(term, student)).values()]);
 }
 
 /** While a grade is held, the work that was settled keeps its days. */
-function countingNeeds(row: SubmissionResult): readonly Need[] {
+function countingNeeds(row: SubmissionResult): readonly LateDayNeed[] {
   const { settledWork } = row;
-  return settledWork !== undefined && isOpen(row) ? (settledWork.needs ?? []) : needsOf(row);
+  return settledWork !== undefined && isOpen(row) ? (settledWork.needs ?? []) : lateDayNeedsOf(row);
 }
 
 function withAssignment(term: TermDays, results: Results): TermDays {
@@ -221,7 +221,7 @@ export function daysLeft({ days, extra = [], used }: TermDays, student: Person):
 function outdatedIn(results: Results, term: TermDays): { points: string[]; left: string[] } {
   const [points, left] = [new Set<string>(), new Set<string>()];
   for (const { student, row } of studentsOf(results)) {
-    const used = usedBy(term, student, needsOf(row));
+    const used = usedBy(term, student, lateDayNeedsOf(row));
     const stated = row.termLateDays?.left[student.id];
     const who = student.name === undefined ? student.id : `${student.name} (${student.id})`;
     if (used !== (row.late?.termDays ?? 0)) points.add(who);
@@ -233,8 +233,8 @@ function outdatedIn(results: Results, term: TermDays): { points: string[]; left:
 function outdatedNote(folder: string, { termLateDays }: Results, students: readonly string[]): string {
   const who = students.join(', ');
   return termLateDays?.unit
-    ? `The late hours in ${shown(folder)} are out of date for ${who}. Grade that assignment again.`
-    : `The late days in ${shown(folder)} are out of date for ${who}. Grade that assignment again.`;
+    ? `The late hours in ${displayPath(folder)} are out of date for ${who}. Grade that assignment again.`
+    : `The late days in ${displayPath(folder)} are out of date for ${who}. Grade that assignment again.`;
 }
 
 /** Notices an assignment that was also graded into another assignment's folder. */
@@ -249,7 +249,7 @@ function notesOnRepeats(folders: readonly string[]): string[] {
       const first = seen.getOrInsert(work, folder);
       if (first !== folder)
         return [
-          `${shown(first)} and ${shown(folder)} have the same late work, so it uses late days twice. Grade each ` +
+          `${displayPath(first)} and ${displayPath(folder)} have the same late work, so it uses late days twice. Grade each ` +
             'assignment into its own folder.',
         ];
     }
@@ -284,7 +284,7 @@ export function notesOnOutdatedTerm(read: ReadConfig, { days, extra = [] }: Term
   return notes;
 }
 
-/** Checks results against the earlier assignments. Throws {@link BadGrading} if any late days are wrong. */
+/** Checks results against the earlier assignments. Throws {@link GradingError} if any late days are wrong. */
 export function checkTermDays(results: Results, folder: string): string[] {
   if (results.termLateDays === undefined) return [];
   const { earlier, ...allowance } = results.termLateDays;
@@ -293,14 +293,14 @@ export function checkTermDays(results: Results, folder: string): string[] {
   for (const path of paths) {
     const before = resultsIn(path);
     if (before === undefined)
-      return [`Can't read the results in ${shown(path)}, so the late days weren't checked.`];
+      return [`Can't read the results in ${displayPath(path)}, so the late days weren't checked.`];
     refuseOtherUnit(before, term, folder);
     term = withAssignment(term, before);
   }
   const { points, left } = outdatedIn(results, term);
   if (points.length + left.length > 0)
-    throw new BadGrading(outdatedNote(folder, results, [...points, ...left]));
+    throw new GradingError(outdatedNote(folder, results, [...points, ...left]));
   const [repeat] = notesOnRepeats([...paths, resolve(folder)]);
-  if (repeat !== undefined) throw new BadGrading(repeat);
+  if (repeat !== undefined) throw new GradingError(repeat);
   return [];
 }

@@ -1,7 +1,7 @@
 /* The grader reads only the files that it's given, so a file that the teacher forgot to name would change no grade. */
 import { tokensOf, withoutZeros } from '@lockstep/runs';
 import { dirname, extname, join, relative, resolve, sep } from 'node:path';
-import { BadGrading } from '../../formats/bad-grading.ts';
+import { GradingError } from '../../formats/grading-error.ts';
 import { readerOfList } from '../../platforms/platforms.ts';
 import type { Table } from '../../formats/tables.ts';
 import { filesIn } from '../../settings/files-in.ts';
@@ -90,7 +90,7 @@ export function doubtsOnUnnamedLists(read: ReadConfig, purpose: 'grading' | 'exp
     try {
       return readRosterTable(file, {}, config.encoding);
     } catch (error) {
-      if (error instanceof BadGrading) return undefined;
+      if (error instanceof GradingError) return undefined;
       throw error;
     }
   };

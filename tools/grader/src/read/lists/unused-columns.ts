@@ -69,7 +69,7 @@ export function isFromPlatform(table: Table): boolean {
  * @param isForGrader true for a list of overrides, extensions or times. The teacher wrote all of it for the grader, so
  *   any column but a remark may qualify its lines, as "approved" does.
  */
-export function meantColumns(table: Table, known: readonly string[], isForGrader: boolean): string[] {
+export function likelyGraderColumns(table: Table, known: readonly string[], isForGrader: boolean): string[] {
   const skipped = [...known, ...HARMLESS, ...platformsOwn(table)];
   const isMeant = (header: string): boolean => {
     const words = wordsOf(header.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')).join(' ');

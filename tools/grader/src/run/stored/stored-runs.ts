@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { searchOf } from '../../settings/search-plan.ts';
 import { digest } from '../../formats/digest.ts';
 import { runsUpTo190 } from '../../migrations/stored-runs.ts';
-import { Shelf } from './shelf.ts';
+import { RunCache } from './run-cache.ts';
 import { StoredBuilds } from './stored-builds.ts';
 import { OUR_LABS } from './our-labs.ts';
 
@@ -32,7 +32,7 @@ export interface StoredRunsOptions {
 }
 
 /** The maximum number of implementations whose runs stay in memory between jobs. */
-const MOST_OPEN = 4;
+const MAX_OPEN = 4;
 
 /** Wraps an engine so that it reuses the runs stored in a folder, and stores new runs there. */
 export function withStoredRuns(engine: Engine, folder: string, options: StoredRunsOptions = {}): Engine {
@@ -63,7 +63,7 @@ class StoredRuns {
   readonly #folder: string;
   readonly #builds: StoredBuilds;
   readonly #options: StoredRunsOptions;
-  readonly #open = new Map<string, Promise<Shelf>>();
+  readonly #open = new Map<string, Promise<RunCache>>();
   /** The hash of each list of suites. */
   readonly #suites = new Map<string, Promise<string>>();
 
@@ -83,7 +83,7 @@ class StoredRuns {
     const tests = new Map(testsOf(job.lab).map((test) => [test.id, test]));
     const known: Row[] = [];
     const missing: Job['runs'][number][] = [];
-    const own = new Map<string, Shelf>();
+    const own = new Map<string, RunCache>();
     const shelfOf = this.#shelvesFor(job);
     for (const run of job.runs) {
       const shelf = await shelfOf(run.test);
@@ -131,8 +131,8 @@ class StoredRuns {
   }
 
   /** Opens each test's stored runs. They stay open during the job. */
-  #shelvesFor(job: Job): (test: string) => Promise<Shelf> {
-    const own = new Map<string, Promise<Shelf>>();
+  #shelvesFor(job: Job): (test: string) => Promise<RunCache> {
+    const own = new Map<string, Promise<RunCache>>();
     return (test) => {
       const suites = this.#options.suitesOf?.(job.lab.id, test) ?? job.suites ?? [];
       const key = JSON.stringify([
@@ -146,19 +146,19 @@ class StoredRuns {
     };
   }
 
-  #of(key: string, job: Job, suites: readonly string[]): Promise<Shelf> {
+  #of(key: string, job: Job, suites: readonly string[]): Promise<RunCache> {
     const shelf = this.#open.get(key) ?? this.#openFor(job, suites);
     // Reinsert the key to keep the map in least-recently-used order.
     this.#open.delete(key);
     this.#open.set(key, shelf);
     for (const oldest of this.#open.keys()) {
-      if (this.#open.size <= MOST_OPEN) break;
+      if (this.#open.size <= MAX_OPEN) break;
       this.#open.delete(oldest);
     }
     return shelf;
   }
 
-  async #openFor(job: Job, suites: readonly string[]): Promise<Shelf> {
+  async #openFor(job: Job, suites: readonly string[]): Promise<RunCache> {
     const { lab, implementation } = job;
     const ownLayers = ownLayersIn(job);
     const origin = {
@@ -171,7 +171,7 @@ class StoredRuns {
     const programs = digest(await this.#engine.runIdentity(lab, suites), belowOf(job)).slice(0, 16);
     const others = suites.length === 0 ? runsUpTo190(this.#folder, job, ownLayers) : [];
     const maker = { version: lockstepVersion(), programs };
-    return new Shelf(this.#folder, origin, maker, others, this.#options.isReadOnly === true);
+    return new RunCache(this.#folder, origin, maker, others, this.#options.isReadOnly === true);
   }
 
   #digestOf(suites: readonly string[]): Promise<string> {

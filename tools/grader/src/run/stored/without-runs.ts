@@ -1,5 +1,5 @@
 import type { Engine } from '@lockstep/runs';
-import type { AskedRun, Row } from '@lockstep/test-harness/runner';
+import type { RequestedRun, Row } from '@lockstep/test-harness/runner';
 import { searchOf } from '../../settings/search-plan.ts';
 
 const NO_COUNTERS = { calls: 0, messages: 0, bytes: 0, events: 0, timers: 0, diskWrites: 0, diskBytes: 0 };
@@ -27,7 +27,7 @@ export function withoutRuns(engine: Engine): Engine {
   };
 }
 
-function skipped({ test, seed }: AskedRun): Row {
+function skipped({ test, seed }: RequestedRun): Row {
   const message = 'The grader ran out of time before this run. Ask the course staff to grade the rest.';
   const verdict = { status: 'fail', kind: 'budget', property: 'not run', message, atMs: 0 } as const;
   return { test, seed, verdict, reached: [], traceHash: '', notRun: true, ...UNMEASURED };

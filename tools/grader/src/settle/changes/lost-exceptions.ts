@@ -8,7 +8,7 @@ import { hasUnknownSection } from '../../read/lists/sections.ts';
 import type { SubmissionResult } from '../../formats/results.ts';
 import type { RosterEntry } from '../../formats/roster-entry.ts';
 import { deadlineOf, lateness, timeLate, type Lateness } from '../../time/late.ts';
-import { parseMoment } from '../../time/moments.ts';
+import { parseDateTime } from '../../time/date-times.ts';
 
 /**
  * Returns a line for each override that is gone or has other points, and for each extension that no longer covers the
@@ -71,7 +71,7 @@ function lostExtension(
     if (row.handedInAt === undefined || row.status !== 'graded') return [];
     const before = row.labs.find((one) => one.lab === lab.id)?.late ?? row.late;
     // A list from another time zone moves the time together with the deadline.
-    const listed = entries.flatMap(({ handedIn = '' }) => parseMoment(handedIn, policy.zone, dueMs) ?? []);
+    const listed = entries.flatMap(({ handedIn = '' }) => parseDateTime(handedIn, policy.zone, dueMs) ?? []);
     const after = lateness(Math.min(Date.parse(row.handedInAt), ...listed), 0, { ...policy, dueMs });
     const isLater = after.days > (before?.days ?? 0) || (after.hours ?? 0) > (before?.hours ?? Infinity);
     return isLater ? `${subject}: ${describe(before)} → ${describe(after)}` : [];

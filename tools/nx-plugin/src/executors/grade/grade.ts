@@ -1,5 +1,5 @@
 import type { ExecutorContext } from '@nx/devkit';
-import { workAround } from '../../learner/folders.ts';
+import { enclosingWorkFolder } from '../../learner/folders.ts';
 import { argumentsOf, hasOption, type PassedOptions } from '../arguments.ts';
 import { runLockstep, type Outcome } from '../lockstep.ts';
 
@@ -16,6 +16,6 @@ export function gradeArguments(lab: string, args: readonly string[], isInWork = 
 export async function grade(options: PassedOptions, context: ExecutorContext): Promise<Outcome> {
   const { projectName: lab, root, cwd } = context;
   if (lab === undefined) throw new Error('Name a lab, as in: nx grade raft');
-  const isInWork = workAround(root, cwd) !== undefined;
+  const isInWork = enclosingWorkFolder(root, cwd) !== undefined;
   return runLockstep(root, gradeArguments(lab, argumentsOf(options, context), isInWork));
 }

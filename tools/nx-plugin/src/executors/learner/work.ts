@@ -4,7 +4,13 @@ import { SETTINGS_FILE } from '@lockstep/runs/work-settings';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { isRepeatable } from '../../command-line.mjs';
 import { codeDigest, digestVariable, type Place } from '../../learner/digest.ts';
-import { filesBelow, LAB_TEST_FILE, projectName, USUAL_PLACE, workAround } from '../../learner/folders.ts';
+import {
+  filesBelow,
+  LAB_TEST_FILE,
+  projectName,
+  DEFAULT_WORK_FOLDER,
+  enclosingWorkFolder,
+} from '../../learner/folders.ts';
 import { readSettings } from '../../learner/settings.ts';
 import type { PassedOptions } from '../arguments.ts';
 import { fail, runLockstep, runProgram, type Outcome } from '../lockstep.ts';
@@ -89,7 +95,7 @@ async function testWithLockstep(place: Place, args: readonly string[]): Promise<
 
 async function runUnitTests({ root, cwd, folder }: Place): Promise<Outcome> {
   // Nothing confines a unit test, and a folder elsewhere may be a student's submission in a teacher's clone.
-  if (dirname(folder) !== USUAL_PLACE && workAround(root, cwd) !== folder)
+  if (dirname(folder) !== DEFAULT_WORK_FOLDER && enclosingWorkFolder(root, cwd) !== folder)
     return fail(
       `Unit tests run without a sandbox. If you trust those in ${folder}, run "npx nx test" in that folder.`,
     );

@@ -20,7 +20,7 @@ const FAR_MS = 24;
 const PATIENCE_MS = 100;
 
 /** What a client reports after each operation. */
-export interface Answered {
+export interface AnsweredObservation {
   readonly kind: 'answered';
   readonly tookMs: number;
   readonly value: number;
@@ -74,7 +74,11 @@ async function work({ host, observe }: BootContext<never>, clerk: Clerk): Promis
     const beganMs = host.clock.now();
     if (isWriter(host.id)) await clerk.put(key, String(count));
     const value = isWriter(host.id) ? count : Number((await clerk.get(key)).value);
-    observe({ kind: 'answered', tookMs: host.clock.now() - beganMs, value } satisfies Answered as never);
+    observe({
+      kind: 'answered',
+      tookMs: host.clock.now() - beganMs,
+      value,
+    } satisfies AnsweredObservation as never);
   }
 }
 

@@ -1,10 +1,10 @@
-import { Reel } from '@lockstep/viewer/page/system';
+import { FilmIndex } from '@lockstep/viewer/page/system';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { playgroundAsset, type Guide } from '../../playground/guide.ts';
 import { linesOf } from '../../playground/lines.ts';
-import type { Take } from '../../playground/take.ts';
+import type { PlaygroundRun } from '../../playground/take.ts';
 import { loadJson } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
 import { Scrubber } from '../playground/controls.tsx';
@@ -19,7 +19,10 @@ const NAME = 'two-leaders';
 export function FamousFailure(): VNode {
   const { value, error } = useLoaded(
     () =>
-      Promise.all([loadJson<Guide>(playgroundAsset('raft')), loadJson<Take>(playgroundAsset('raft', NAME))]),
+      Promise.all([
+        loadJson<Guide>(playgroundAsset('raft')),
+        loadJson<PlaygroundRun>(playgroundAsset('raft', NAME)),
+      ]),
     [],
   );
   const hasDemo = useSite().demos.some(({ name }) => name === NAME);
@@ -44,14 +47,14 @@ export function FamousFailure(): VNode {
   );
 }
 
-function Replay({ guide, take }: { readonly guide: Guide; readonly take: Take }): VNode {
+function Replay({ guide, take }: { readonly guide: Guide; readonly take: PlaygroundRun }): VNode {
   const { endMs } = take;
   const playback = usePlayback(endMs, { slowdown: 30, nowMs: isMotionReduced() ? endMs : 0 });
   const lines = useMemo(
     () => linesOf({ ...take, moves: take.moves.filter(({ call }) => call[0] === 'crash') }),
     [],
   );
-  const still = useMemo(() => new Reel(take.film), []).at(playback.nowMs * 1000);
+  const still = useMemo(() => new FilmIndex(take.film), []).at(playback.nowMs * 1000);
   const current = lines.findLast(({ atMs }) => atMs <= playback.nowMs) ?? lines[0];
   return (
     <div class="scene">

@@ -2,7 +2,7 @@ import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import type { LabSummary } from '../../formats.ts';
 import { useSite } from '../context.ts';
-import { headwayIn, shownPoints, type Headway } from '../progress.ts';
+import { labProgressOf, shownPoints, type LabProgress } from '../progress.ts';
 import { nameInCourse } from './lab-order.ts';
 
 /** A sketch of a system. Each path is a list of `x,y` points, with a machine on each and links in between. */
@@ -91,13 +91,17 @@ export function LabCard({ lab }: { readonly lab: LabSummary }): VNode {
       <p class="needs">
         {needed.length === 0 ? say('Needs no other lab') : say('Builds on {1}', needed.join(' + '))}
       </p>
-      <ProgressBar headway={headwayIn(lab)} />
+      <ProgressBar headway={labProgressOf(lab)} />
     </a>
   );
 }
 
 /** The steps and points of a lab so far. */
-export function ProgressBar({ headway: { lab, progress, isStarted } }: { readonly headway: Headway }): VNode {
+export function ProgressBar({
+  headway: { lab, progress, isStarted },
+}: {
+  readonly headway: LabProgress;
+}): VNode {
   const { steps } = lab;
   const done = progress.done.steps;
   const points = `${shownPoints(progress.points)} / ${shownPoints(progress.maxPoints)}`;

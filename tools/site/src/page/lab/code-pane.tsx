@@ -5,26 +5,32 @@ import { isOwnTestFile } from '@lockstep/handouts/files';
 import { SOLUTION_FOLDER, type Types } from '../../formats.ts';
 import { loadJson, loadModule } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
-import type { Editor, Viewpoint } from '../editor.ts';
+import type { Editor, EditorViewState } from '../editor.ts';
 import { Waiting } from '../run-pane.tsx';
 import { loadCompiler } from '../runner.ts';
 import { WorkMenu } from '../work-menu.tsx';
-import { useBench } from './bench.ts';
+import { useLabPage } from './bench.ts';
 import { FileActions } from './file-actions.tsx';
 import { useMemory } from './memory.ts';
-import type { Opened } from './places.ts';
+import type { EditorTarget } from './places.ts';
 import type { RunLines } from './run-lines.ts';
 import { TickSearch } from './tick-search.tsx';
 
 /** The editor with a tab for each file. It also shows the API, linked files and our solution, read-only. */
-export function CodePane({ opened, lines }: { readonly opened: Opened; readonly lines: RunLines }): VNode {
-  const bench = useBench();
+export function CodePane({
+  opened,
+  lines,
+}: {
+  readonly opened: EditorTarget;
+  readonly lines: RunLines;
+}): VNode {
+  const bench = useLabPage();
   const { lab, content, work, solution } = bench;
   const { language } = useSite();
   const place = useRef<HTMLDivElement>(null);
   const latest = useRef({ bench, opened, lines });
   latest.current = { bench, opened, lines };
-  const viewpoints = useMemory<Record<string, Viewpoint | undefined>>(`viewpoints/${work.lab}`, {});
+  const viewpoints = useMemory<Record<string, EditorViewState | undefined>>(`viewpoints/${work.lab}`, {});
   const hasTests = Object.keys(work.files()).some(isOwnTestFile);
   const { value, error } = useLoaded(async (): Promise<readonly [Editor, Types]> => {
     const [module, types] = await Promise.all([
@@ -92,8 +98,8 @@ export async function loadTypes(language: string, hasTests: boolean): Promise<Ty
 }
 
 /** Moves the editor to the opened line, and back to the student's own place when the timeline closes. */
-function useOpenedLine(editor: Editor | undefined, opened: Opened, hasTimeline: boolean): void {
-  const { open } = useBench();
+function useOpenedLine(editor: Editor | undefined, opened: EditorTarget, hasTimeline: boolean): void {
+  const { open } = useLabPage();
   const { path, line, lastLine, isQuiet = false, isPreview = false } = opened;
   const first = useRef(opened);
   const ownPath = useRef(path);
@@ -112,7 +118,7 @@ function useOpenedLine(editor: Editor | undefined, opened: Opened, hasTimeline: 
 }
 
 function FileTabs({ path, isReadOnly }: { readonly path: string; readonly isReadOnly: boolean }): VNode {
-  const { work, open } = useBench();
+  const { work, open } = useLabPage();
   return (
     <div class="lab-tabs file-tabs">
       {[...Object.keys(work.files()).sort(), ...(isReadOnly ? [path] : [])].map((name) => (

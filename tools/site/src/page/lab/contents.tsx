@@ -4,9 +4,9 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { StepState } from '@lockstep/handouts/progress';
 import type { HandoutPage, PageStep } from '../../formats.ts';
 import { shownPoints } from '../progress.ts';
-import { useBench, type Bench } from './bench.ts';
+import { useLabPage, type LabPageState } from './bench.ts';
 import { helpPages } from './help.tsx';
-import { Icon, Mark, sayPart, sayPoints, type State } from './marks.tsx';
+import { Icon, Mark, formatPartTitle, formatPoints, type State } from './marks.tsx';
 import { partsIn, stepPages } from './outline.ts';
 import type { Panes } from './panes.ts';
 
@@ -21,13 +21,13 @@ const MARKS: Readonly<Record<StepState, State>> = {
 };
 
 /** The mark that a step has, wherever the page lists it. */
-export function stateOfStep({ trials }: Bench, { id }: PageStep): State {
+export function stateOfStep({ trials }: LabPageState, { id }: PageStep): State {
   return MARKS[trials.progress.steps.get(id)?.state ?? 'open'];
 }
 
 /** The bar above the handout: the tabs, the points so far, and a segment for each step. */
 export function Header({ panes }: { readonly panes: Panes }): VNode {
-  const bench = useBench();
+  const bench = useLabPage();
   const { content, trials, current } = bench;
   const steps = stepPages(content);
   const tests = partsIn(content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
@@ -58,7 +58,7 @@ export function Header({ panes }: { readonly panes: Panes }): VNode {
           disabled: panes.wanted === undefined && shown === undefined,
         })}
         <span class="score" hidden={content.stop !== undefined}>
-          <b key={points}>{points}</b> / {sayPoints(trials.progress.maxPoints)}
+          <b key={points}>{points}</b> / {formatPoints(trials.progress.maxPoints)}
           {trials.progress.hasOutdatedPoints && <small>{say('on earlier code')}</small>}
         </span>
       </div>
@@ -80,7 +80,7 @@ export function Header({ panes }: { readonly panes: Panes }): VNode {
 
 /** The list of all pages, with the steps grouped by part. */
 export function Contents({ page, onClose }: { readonly page: string; readonly onClose: () => void }): VNode {
-  const bench = useBench();
+  const bench = useLabPage();
   const { lab, content, trials } = bench;
   const list = useRef<HTMLElement>(null);
   useEffect(() => list.current?.querySelector<HTMLElement>('[aria-current]')?.focus(), []);
@@ -91,7 +91,7 @@ export function Contents({ page, onClose }: { readonly page: string; readonly on
       {step === undefined ? <span class="mark is-text" /> : <Mark state={stateOfStep(bench, step)} />}
       {step !== undefined && <span class="number">{step.id}</span>}
       <span class="name">{id === 'overview' ? say('Overview') : title}</span>
-      {step !== undefined && step.points > 0 && <span class="soft">{sayPoints(step.points)}</span>}
+      {step !== undefined && step.points > 0 && <span class="soft">{formatPoints(step.points)}</span>}
     </a>
   );
   return (
@@ -117,12 +117,12 @@ export function Contents({ page, onClose }: { readonly page: string; readonly on
 }
 
 function PartHeading({ id, onClose }: { readonly id: string; readonly onClose: () => void }): VNode {
-  const { content, trials, href } = useBench();
+  const { content, trials, href } = useLabPage();
   const part = content.parts.find((one) => one.id === id);
   const { points = 0, maxPoints = 0 } = trials.progress.parts.get(id) ?? {};
   return (
     <h2>
-      {part && sayPart(part)}
+      {part && formatPartTitle(part)}
       {trials.progress.done.parts.includes(id) ? (
         <a class="good" href={href(`done-${id}`)} onClick={onClose}>
           {say('Finished')}

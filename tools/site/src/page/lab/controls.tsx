@@ -2,8 +2,8 @@ import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { referenceAsset } from '../../formats.ts';
 import { hasAsset } from '../assets.ts';
-import { useBench } from './bench.ts';
-import { sayPart, shortcut } from './marks.tsx';
+import { useLabPage } from './bench.ts';
+import { formatPartTitle, shortcut } from './marks.tsx';
 import { ALL, STEP } from './outline.ts';
 
 const SEEDS = [1, 5, 20, 100];
@@ -11,7 +11,7 @@ const ONE_SEED = 'one';
 
 /** The bar that chooses and runs tests. */
 export function Controls(): VNode {
-  const { lab, trials, current, run } = useBench();
+  const { lab, trials, current, run } = useLabPage();
   const { choice } = trials;
   const { content } = trials.own;
   const isRunning = trials.run?.isRunning === true;
@@ -27,7 +27,8 @@ export function Controls(): VNode {
         onChange={({ currentTarget }) => trials.choose({ scope: currentTarget.value })}
       >
         <option value={STEP}>{say('Step {1}: {2}', current?.step.id ?? '', current?.title ?? '')}</option>
-        {!content.stop && content.parts.map((part) => <option value={part.id}>{sayPart(part)}</option>)}
+        {!content.stop &&
+          content.parts.map((part) => <option value={part.id}>{formatPartTitle(part)}</option>)}
         {!content.stop && <option value={ALL}>{say('All graded parts')}</option>}
         <optgroup label={say('One test')}>
           {content.parts.flatMap(({ tests }) => tests.map(({ id }) => <option>{id}</option>))}
@@ -51,7 +52,7 @@ export function Controls(): VNode {
 }
 
 function Seeds(): VNode {
-  const { trials, run } = useBench();
+  const { trials, run } = useLabPage();
   const { seeds, seed } = trials.choice;
   const choose = (value: string): void =>
     trials.choose(value === ONE_SEED ? { seed: '1' } : { seed: undefined, seeds: Number(value) });

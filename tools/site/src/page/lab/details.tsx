@@ -4,7 +4,7 @@ import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import type { Files } from '@lockstep/handouts/files';
 import type { RunTranslator, TestSummary } from '../../formats.ts';
-import { useBench } from './bench.ts';
+import { useLabPage } from './bench.ts';
 import { lineAfterEdits, movedLines } from './moved-lines.ts';
 import { limitsPage, partsIn, stepOfTest } from './outline.ts';
 import type { Result } from './scores.ts';
@@ -18,7 +18,7 @@ interface Props {
 
 /** What a test does or why it failed, and what the student can do next. */
 export function Details({ test, result, translator, onHints }: Props): VNode {
-  const { content, trials, run, showTimeline, href } = useBench();
+  const { content, trials, run, showTimeline, href } = useLabPage();
   const { failure, unreached, seed = '1' } = result ?? {};
   const step = stepOfTest(content, test.id)?.step;
   const limits = result?.breaksLimit === true ? limitsPage(content) : undefined;
@@ -91,7 +91,7 @@ interface PlacesProps {
 
 /** Renders a text, turning each `file.ts:12` of the student's own files into a link to that line. */
 export function WithPlaces({ text, written }: PlacesProps): VNode {
-  const { work, open } = useBench();
+  const { work, open } = useLabPage();
   const show = async (path: string, line: number): Promise<void> => {
     const old = (await written())?.[path];
     const now = work.files()[path] ?? '';

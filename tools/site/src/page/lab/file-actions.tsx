@@ -2,11 +2,11 @@ import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { problemOfNewFile } from '@lockstep/handouts/download';
 import type { Files } from '@lockstep/handouts/files';
-import { useBench, type Bench } from './bench.ts';
+import { useLabPage, type LabPageState } from './bench.ts';
 
 /** The menu's items that add, rename and delete files. `path` is the open file. */
 export function FileActions({ path }: { readonly path: string }): VNode {
-  const bench = useBench();
+  const bench = useLabPage();
   const { lab, work, content } = bench;
   // The work may have begun with an older starter.
   const lacksFiles = Object.keys(content.starter).some((name) => !Object.hasOwn(work.files(), name));
@@ -35,7 +35,7 @@ export function FileActions({ path }: { readonly path: string }): VNode {
 }
 
 /** Renames a file. Without an old name, it creates one. */
-function rename({ work, open }: Bench, old?: string): void {
+function rename({ work, open }: LabPageState, old?: string): void {
   const questions = {
     'not-source': say('Use a new name that ends in .ts, such as log.ts:'),
     skipped: say('The tests and the grader ignore a file with that name. Use another:'),

@@ -7,8 +7,8 @@ import { shownPoints } from '../progress.ts';
 import { hrefOfQuestion } from '../questions.tsx';
 import { hasPassed, hrefOfStop, Stops } from '../stops.tsx';
 import { downloadWork } from '../transfer.ts';
-import { useBench } from './bench.ts';
-import { Icon, Mark, sayPart } from './marks.tsx';
+import { useLabPage } from './bench.ts';
+import { Icon, Mark, formatPartTitle } from './marks.tsx';
 import { destinationOf, pageToContinue, stepPages, type StepPage } from './outline.ts';
 import { PlaygroundLinks } from './playground-links.tsx';
 import { Text } from './text.tsx';
@@ -44,7 +44,7 @@ export function Milestone({
   readonly step: PageStep;
   readonly isFinished: boolean;
 }): VNode {
-  const { content, href } = useBench();
+  const { content, href } = useLabPage();
   const [page, next] = content.pages.slice(content.pages.findIndex((one) => one.step === step));
   if (!isFinished) return <h1>{say("{1} isn't finished yet", page?.title ?? '')}</h1>;
   const { whenDone: html = '' } = step;
@@ -80,7 +80,7 @@ function Design({ page }: { readonly page: StepPage | undefined }): VNode | null
 }
 
 function FinishedStop(): VNode {
-  const [page] = stepPages(useBench().content);
+  const [page] = stepPages(useLabPage().content);
   const { labs, stops } = useSite();
   const next = stops?.find((stop) => !hasPassed(stop, labs));
   return (
@@ -108,7 +108,7 @@ function FinishedStop(): VNode {
 }
 
 function FinishedQuestion(): VNode {
-  const { lab, content } = useBench();
+  const { lab, content } = useLabPage();
   const [page] = stepPages(content);
   const { questions = [] } = lab;
   const next = questions[questions.findIndex(({ step }) => step === page?.step.id) + 1];
@@ -138,8 +138,9 @@ function Onward({ href, label }: { readonly href: string; readonly label: string
 
 /** The page that follows a finished part. */
 export function Finished({ part, isFinished }: { readonly part: Part; readonly isFinished: boolean }): VNode {
-  const { lab, content, work, trials, justDone, href } = useBench();
-  if (!isFinished) return <h1>{say("{1} isn't finished yet", content.stop?.title ?? sayPart(part))}</h1>;
+  const { lab, content, work, trials, justDone, href } = useLabPage();
+  if (!isFinished)
+    return <h1>{say("{1} isn't finished yet", content.stop?.title ?? formatPartTitle(part))}</h1>;
   if (content.stop) return content.isQuestion ? <FinishedQuestion /> : <FinishedStop />;
   const { progress } = trials;
   const next = pageToContinue(content, progress.done.steps);
@@ -175,7 +176,11 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
         <Onward
           href={next === undefined ? '#/' : href(next.id)}
           label={
-            nextPart ? sayPart(nextPart) : next ? say('Next: {1}', next.title) : say('Choose another lab')
+            nextPart
+              ? formatPartTitle(nextPart)
+              : next
+                ? say('Next: {1}', next.title)
+                : say('Choose another lab')
           }
         />
         {part.id !== '0' && (
@@ -208,7 +213,7 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
 
 /** Links to what is worth reading after a lab. A course's site has none of it. */
 export function Afterwards(): VNode {
-  const { content, href } = useBench();
+  const { content, href } = useLabPage();
   const links = [
     ['questions', say('Check your understanding')],
     [ARGUMENT_ANCHOR, say('Why our solution is correct')],

@@ -9,7 +9,7 @@ import { helpAsset, SOLUTION_FOLDER, type Types } from '../../formats.ts';
 import { hasAsset, loadJson } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
 import { Waiting } from '../run-pane.tsx';
-import { useBench } from './bench.ts';
+import { useLabPage } from './bench.ts';
 import { Afterwards } from './finished.tsx';
 import { shortcut } from './marks.tsx';
 import { isSolved, limitsPage, stepBefore, stepPages, type StepPage } from './outline.ts';
@@ -27,7 +27,7 @@ export function helpPages(lab: string): { readonly id: string; readonly title: s
 
 /** One of the {@link helpPages}. */
 export function HelpPage({ id }: { readonly id: string }): VNode {
-  const { lab } = useBench();
+  const { lab } = useLabPage();
   const page = helpPages(lab.id).find((one) => one.id === id);
   if (page === undefined) return <h1>{say("This site doesn't have {1}.", id)}</h1>;
   return (
@@ -42,7 +42,7 @@ export function HelpPage({ id }: { readonly id: string }): VNode {
 /** The help at the end of a step. */
 export function Stuck({ page }: { readonly page: StepPage }): VNode {
   const { step } = page;
-  const { lab, content, href } = useBench();
+  const { lab, content, href } = useLabPage();
   const caught = mistakesOf(step, useMistakes());
   // The others are bugs in the finished reference, so they can be about code from a later step.
   const own = caught.filter((mistake) => mistake.step === step.id);
@@ -88,12 +88,12 @@ function mistakesOf({ id, tests }: StepPage['step'], all: readonly Mistake[]): M
 }
 
 function useMistakes(): readonly Mistake[] {
-  const asset = helpAsset('mistakes', useBench().lab.id);
+  const asset = helpAsset('mistakes', useLabPage().lab.id);
   return useLoaded(async () => (hasAsset(asset) ? loadJson<Mistake[]>(asset) : []), []).value ?? [];
 }
 
 function Mistakes({ mistakes }: { readonly mistakes: readonly Mistake[] }): VNode {
-  const { mistakeTitles = {} } = useBench().content;
+  const { mistakeTitles = {} } = useLabPage().content;
   return (
     <ul class="mistakes">
       <li class="soft">{say('Your mistake may be a different one.')}</li>
@@ -109,7 +109,7 @@ function Mistakes({ mistakes }: { readonly mistakes: readonly Mistake[] }): VNod
 }
 
 function AllMistakes(): VNode {
-  const { content } = useBench();
+  const { content } = useLabPage();
   const mistakes = useMistakes();
   return (
     <>
@@ -134,7 +134,7 @@ function AllMistakes(): VNode {
 }
 
 function FileList({ paths, folder }: { readonly paths: readonly string[]; readonly folder: string }): VNode {
-  const { open } = useBench();
+  const { open } = useLabPage();
   const own = paths.filter((path) => path.startsWith(`${folder}/`)).sort();
   return (
     <p class="files">
@@ -191,7 +191,7 @@ function Api(): VNode {
 }
 
 function Solution(): VNode {
-  const { lab, solution, showSolution } = useBench();
+  const { lab, solution, showSolution } = useLabPage();
   const [error, setError] = useState<string>();
   const reveal = async (): Promise<void> => {
     const files = await loadJson<Files>(helpAsset('solution', lab.id));

@@ -2,17 +2,17 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { fingerprint } from '@lockstep/handouts/files';
 import { COUNTING_SEEDS } from '@lockstep/handouts/progress';
 import { messageOf } from '../../channel.ts';
-import type { AskedRun, Outcome, TestSummary } from '../../formats.ts';
+import type { RequestedRun, Outcome, TestSummary } from '../../formats.ts';
 import { useSite } from '../context.ts';
-import { repeatRuns, tryNewSeeds, type RunOrder } from '../other-seeds.ts';
-import type { Subject } from '../runner.ts';
+import { repeatRuns, tryNewSeeds, type RunBatchOptions } from '../other-seeds.ts';
+import type { CodeUnderTest } from '../runner.ts';
 import { firstFailure, seedAt, testsIn } from '../testing.ts';
-import { useBench } from './bench.ts';
+import { useLabPage } from './bench.ts';
 import { afterOutcome, seedsToSettle, type KnownFailure } from './failure-status.ts';
 import { useSharedMemory } from './memory.ts';
 
 /** How long the button tries new seeds. */
-export const LOOK_MINUTES = 5;
+export const SEED_SEARCH_MINUTES = 5;
 
 /** The state of the runs beyond the usual seeds. */
 export interface OtherSeeds {
@@ -31,7 +31,7 @@ export interface OtherSeeds {
 
 /** Remembers rare failures, repeats them after each run of the tests, and looks for new ones on request. */
 export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
-  const { trials, work } = useBench();
+  const { trials, work } = useLabPage();
   const { run } = trials;
   // A run from before the layers were switched belongs to the other list.
   const [earlier] = useState(run);
@@ -42,7 +42,7 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
   const [passed, setPassed] = useState<OtherSeeds['passed']>();
   const [beganAt, setBeganAt] = useState(0);
   const { start, stop, ...state } = useBackgroundRuns();
-  const note = ({ test, seed }: AskedRun, outcome: Outcome, passes = 0): void => {
+  const note = ({ test, seed }: RequestedRun, outcome: Outcome, passes = 0): void => {
     const now = afterOutcome(known.get()[test], seed, outcome, passes);
     if (now !== known.get()[test]) known.set({ [test]: now });
   };
@@ -67,7 +67,7 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
   }, [run]);
   const look = async (): Promise<void> => {
     const counts = Object.fromEntries(tests.map(({ id }) => [id, 0]));
-    const onOutcome: RunOrder['onOutcome'] = (asked, outcome) => {
+    const onOutcome: RunBatchOptions['onOutcome'] = (asked, outcome) => {
       note(asked, outcome, counts[asked.test]);
       const { avoidable = [] } = tests.find(({ id }) => id === asked.test) ?? {};
       if (outcome.verdict.status === 'pass' && outcome.unreached.every((one) => avoidable.includes(one)))
@@ -90,7 +90,7 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
     ...state,
     known: known.get(),
     passed,
-    progress: (Date.now() - beganAt) / (LOOK_MINUTES * 60_000),
+    progress: (Date.now() - beganAt) / (SEED_SEARCH_MINUTES * 60_000),
     look: () => void look(),
     stop,
     forget: (test) => known.set({ [test]: undefined }),
@@ -100,12 +100,12 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
 interface BackgroundRuns extends Pick<OtherSeeds, 'doing' | 'error' | 'stop'> {
   start(
     doing: OtherSeeds['doing'],
-    subject: Subject,
-    work: (order: Omit<RunOrder, 'onOutcome'>) => Promise<void>,
+    subject: CodeUnderTest,
+    work: (order: Omit<RunBatchOptions, 'onOutcome'>) => Promise<void>,
   ): Promise<void>;
 }
 
-/** Runs one piece of work at a time, for at most {@link LOOK_MINUTES}. */
+/** Runs one piece of work at a time, for at most {@link SEED_SEARCH_MINUTES}. */
 function useBackgroundRuns(): BackgroundRuns {
   const { labs } = useSite();
   const [state, setState] = useState<Pick<OtherSeeds, 'doing' | 'error'>>({
@@ -117,7 +117,7 @@ function useBackgroundRuns(): BackgroundRuns {
   const start: BackgroundRuns['start'] = async (doing, subject, work) => {
     stop();
     const own = (active.current = new AbortController());
-    const timer = setTimeout(() => own.abort(), LOOK_MINUTES * 60_000);
+    const timer = setTimeout(() => own.abort(), SEED_SEARCH_MINUTES * 60_000);
     setState({ doing, error: undefined });
     const error = await work({ subject, labs, signal: own.signal }).then(() => undefined, messageOf);
     clearTimeout(timer);

@@ -7,7 +7,7 @@ import {
   testsToCheck,
   type Progress,
   type StoredRun,
-  type Tested,
+  type CodeVersion,
 } from '@lockstep/handouts/progress';
 import type { LabContent } from '../../formats.ts';
 import { useSite } from '../context.ts';
@@ -17,21 +17,25 @@ import { planOf, testsNamed } from './outline.ts';
 import { resultsOf, type Result } from './scores.ts';
 
 /** The runs of one workspace. */
-export interface Ledger {
+export interface WorkspaceRuns {
   readonly progress: Progress<Result>;
   /** The run of the earlier steps. */
   readonly checking: Testing;
   /** Returns the progress as it would be with this code in the editor, including runs that aren't rendered yet. */
-  progressOn(tested: Tested): Progress<Result>;
+  progressOn(tested: CodeVersion): Progress<Result>;
   /**
    * Stores a run. If it has passed the tests of a step, runs the steps before that one with one seed, and stores those.
    * Resolves with `false` if a newer run has replaced that check.
    */
-  enter(run: TestRun, tested: Tested, forStep: StoredRun['forStep']): Promise<boolean>;
+  enter(run: TestRun, tested: CodeVersion, forStep: StoredRun['forStep']): Promise<boolean>;
 }
 
 /** Returns the ledger of a workspace. It follows the runs of all tabs. */
-export function useLedger(workspace: string, content: LabContent, current: Tested): Ledger {
+export function useWorkspaceRuns(
+  workspace: string,
+  content: LabContent,
+  current: CodeVersion,
+): WorkspaceRuns {
   const checking = useTesting(useSite().labs);
   const plan = useMemo(() => planOf(content), [content]);
   // The store keeps the fields that `resultsOf` has added.
@@ -44,8 +48,8 @@ export function useLedger(workspace: string, content: LabContent, current: Teste
     const renewed = runsToRenew(stored(), current, Date.now());
     if (renewed.length > 0) WORKSPACES.addRuns(workspace, head.files, renewed, []);
   }, [progress]);
-  const progressOn: Ledger['progressOn'] = (tested) => progressOf(plan, stored(), tested);
-  const store = (run: TestRun, tested: Tested, forStep?: string): void => {
+  const progressOn: WorkspaceRuns['progressOn'] = (tested) => progressOf(plan, stored(), tested);
+  const store = (run: TestRun, tested: CodeVersion, forStep?: string): void => {
     const results = resultsOf(run, { ...tested, at: Date.now(), forStep });
     const finished = results.filter(({ status }) => status !== 'unfinished');
     if (finished.length === 0) return;
@@ -53,7 +57,7 @@ export function useLedger(workspace: string, content: LabContent, current: Teste
     const passed = [...steps].flatMap(([id, { state }]) => (state === 'passed' ? id : []));
     WORKSPACES.addRuns(workspace, run.subject.files ?? {}, finished, passed);
   };
-  const enter: Ledger['enter'] = async (run, tested, forStep) => {
+  const enter: WorkspaceRuns['enter'] = async (run, tested, forStep) => {
     store(run, tested, forStep);
     const now = progressOn(tested);
     const passes = (test: string): boolean =>

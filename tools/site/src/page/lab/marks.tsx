@@ -45,12 +45,12 @@ export function Mark({ state = 'unfinished' }: { readonly state: State | undefin
 }
 
 /** Formats a number of points. */
-export function sayPoints(points: number): string {
+export function formatPoints(points: number): string {
   return shownPoints(points) === 1 ? say('1 point') : say('{1} points', shownPoints(points));
 }
 
 /** Names a part. Part 0 goes by its title alone. */
-export function sayPart({ id, title }: Part): string {
+export function formatPartTitle({ id, title }: Part): string {
   return id === '0' ? title : say('Part {1}: {2}', id, title);
 }
 

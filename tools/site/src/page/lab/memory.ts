@@ -6,7 +6,7 @@ import { useStored, WORKSPACES } from '../work.ts';
 const WRITE_AFTER_MS = 300;
 
 /** An object that is saved in the browser. Only changed fields are written, so tabs don't undo each other's. */
-export interface Memory<T> {
+export interface SavedState<T> {
   /** Returns the current value, including changes that haven't been rendered yet. */
   get(): T;
   /** Changes some fields, and renders the page again. */
@@ -19,9 +19,9 @@ export interface Memory<T> {
  * Returns the object that was saved under a name. Fields that it lacks come from `initial`. It doesn't follow other
  * tabs, because each tab has its own open file and its own scroll position.
  */
-export function useMemory<T extends object>(name: string, initial: T): Memory<T> {
+export function useMemory<T extends object>(name: string, initial: T): SavedState<T> {
   const [, render] = useState({});
-  const [memory] = useState((): Memory<T> & { readonly flush: () => void } => {
+  const [memory] = useState((): SavedState<T> & { readonly flush: () => void } => {
     let value: T = { ...initial, ...WORKSPACES.fields(name) };
     let unwritten: Partial<T> = {};
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -46,7 +46,7 @@ export function useMemory<T extends object>(name: string, initial: T): Memory<T>
 }
 
 /** Like {@link useMemory}, for what all tabs must agree on. It's written at once, and it follows the other tabs. */
-export function useSharedMemory<T extends object>(name: string, initial: T): Memory<T> {
+export function useSharedMemory<T extends object>(name: string, initial: T): SavedState<T> {
   useStored(() => [JSON.stringify(WORKSPACES.fields(name))]);
   const set = (change: Partial<T>): void => WORKSPACES.setFields(name, change);
   return { get: () => ({ ...initial, ...WORKSPACES.fields(name) }), set, note: set };

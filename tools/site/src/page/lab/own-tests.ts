@@ -4,7 +4,7 @@ import { messageOf } from '../../channel.ts';
 import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
 import { OWN_TESTS, type LabContent, type Part } from '../../formats.ts';
 import { useSite } from '../context.ts';
-import { Runner, stackOf, type Subject } from '../runner.ts';
+import { Runner, stackOf, type CodeUnderTest } from '../runner.ts';
 import { partsIn, type Scope } from './outline.ts';
 
 /** The student's own tests. Only running their files shows which tests they declare. */
@@ -14,11 +14,11 @@ export interface OwnTests {
   /** Why the tests couldn't be listed. */
   readonly error: string | undefined;
   /** Lists the tests again, and resolves with those in a scope. */
-  list(subject: Subject, scope: Scope): Promise<Part[]>;
+  list(subject: CodeUnderTest, scope: Scope): Promise<Part[]>;
 }
 
 /** Lists the student's own tests when the page opens, and when asked to. */
-export function useOwnTests(content: LabContent, files: Files, subjectOf: () => Subject): OwnTests {
+export function useOwnTests(content: LabContent, files: Files, subjectOf: () => CodeUnderTest): OwnTests {
   const { labs } = useSite();
   const [{ tests, error }, setListed] = useState<{ tests: Part['tests']; error?: string }>({ tests: [] });
   const hasFiles = Object.keys(files).some(isOwnTestFile);
@@ -26,7 +26,7 @@ export function useOwnTests(content: LabContent, files: Files, subjectOf: () => 
     ...content,
     parts: [...content.parts, { id: OWN_TESTS, title: say('Your own tests (not graded)'), tests: listed }],
   });
-  const refresh = async (subject: Subject): Promise<LabContent> => {
+  const refresh = async (subject: CodeUnderTest): Promise<LabContent> => {
     let runner: Runner | undefined;
     try {
       runner = new Runner(subject.lab, await stackOf(subject, labs, say('your code')));

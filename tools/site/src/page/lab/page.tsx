@@ -2,7 +2,7 @@ import { say } from '@lockstep/viewer/page/words';
 import type { RefObject, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { HandoutPage } from '../../formats.ts';
-import { useBench } from './bench.ts';
+import { useLabPage } from './bench.ts';
 import { stateOfStep } from './contents.tsx';
 import { Finished, Milestone } from './finished.tsx';
 import { HelpPage } from './help.tsx';
@@ -11,11 +11,11 @@ import { useMemory } from './memory.ts';
 import { milestones, stepAt, type Destination, type StepPage } from './outline.ts';
 import { Step, StepFooter } from './step.tsx';
 import { Text } from './text.tsx';
-import { Worked } from './worked.tsx';
+import { WorkedSolutionPage } from './worked.tsx';
 
 /** The open page of the handout, above the buttons that lead on. */
 export function Page({ destination }: { readonly destination: Destination }): VNode {
-  const bench = useBench();
+  const bench = useLabPage();
   const { lab, content, work, trials, current, href } = bench;
   const { page: id } = destination;
   const at = content.pages.findIndex((one) => one.id === id);
@@ -46,7 +46,7 @@ export function Page({ destination }: { readonly destination: Destination }): VN
         )}
         {part !== undefined && <Finished part={part} isFinished={isFinished} />}
         {milestone !== undefined && <Milestone step={milestone} isFinished={isFinished} />}
-        {worked !== undefined && <Worked page={worked.page} isStart={worked.kind === 'start'} />}
+        {worked !== undefined && <WorkedSolutionPage page={worked.page} isStart={worked.kind === 'start'} />}
         {(page ?? part ?? milestone ?? worked) === undefined && <HelpPage id={id} />}
       </div>
       {page?.step !== undefined ? (
@@ -69,7 +69,7 @@ export function Page({ destination }: { readonly destination: Destination }): VN
 }
 
 function Back({ page }: { readonly page: HandoutPage | undefined }): VNode | null {
-  const { href } = useBench();
+  const { href } = useLabPage();
   if (page === undefined) return null;
   const label = say('Previous: {1}', page.title);
   return (

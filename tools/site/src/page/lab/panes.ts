@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { AskedRun } from '../../formats.ts';
-import type { Wanted } from '../run-pane.tsx';
+import type { RequestedRun } from '../../formats.ts';
+import type { RunCandidates } from '../run-pane.tsx';
 import { useMemory } from './memory.ts';
 
 /** What is next to the code. */
@@ -11,29 +11,33 @@ export interface Panes {
   readonly side: Side;
   readonly isOnCode: boolean;
   /** The run in the timeline. */
-  readonly wanted: Wanted | undefined;
+  readonly wanted: RunCandidates | undefined;
   turnTo(side: Side | 'code'): void;
   /** Puts a run into the timeline. Without a run, it closes the timeline. */
-  setRun(asked: AskedRun | undefined): void;
+  setRun(asked: RequestedRun | undefined): void;
   /** The side at this moment, for code that has waited. */
   sideNow(): Side;
 }
 
 interface Saved {
   readonly side: Side;
-  readonly asked: AskedRun | undefined;
+  readonly asked: RequestedRun | undefined;
   /** The page that was open. Another page starts without a timeline. */
   readonly page: string;
 }
 
 /** Keeps track of a lab's panes. Going to another page brings that page to the front. */
-export function usePanes(lab: string, page: string, wantedOf: (asked: AskedRun) => Promise<Wanted>): Panes {
+export function usePanes(
+  lab: string,
+  page: string,
+  wantedOf: (asked: RequestedRun) => Promise<RunCandidates>,
+): Panes {
   const memory = useMemory<Saved>(`panes/${lab}`, { side: 'page', asked: undefined, page });
   const [isOnCode, setOnCode] = useState(false);
-  const [wanted, setWanted] = useState<Wanted>();
-  const loading = useRef<Promise<Wanted>>(undefined);
+  const [wanted, setWanted] = useState<RunCandidates>();
+  const loading = useRef<Promise<RunCandidates>>(undefined);
   // The run's code may have to come from History.
-  const load = (asked: AskedRun | undefined): void => {
+  const load = (asked: RequestedRun | undefined): void => {
     const own = (loading.current = asked && wantedOf(asked));
     setWanted(undefined);
     void own?.then((loaded) => loading.current === own && setWanted(loaded));
@@ -51,7 +55,7 @@ export function usePanes(lab: string, page: string, wantedOf: (asked: AskedRun) 
     if (memory.get().page !== page) turnTo('page');
     memory.note({ page });
   }, [page]);
-  const setRun = (asked: AskedRun | undefined): void => {
+  const setRun = (asked: RequestedRun | undefined): void => {
     load(asked);
     memory.set({ asked, side: asked === undefined ? 'page' : 'run' });
   };

@@ -4,7 +4,7 @@ import type { HandoutPage, Paste } from '../../formats.ts';
 import { functionsIn, isSameFunction } from '../../functions.ts';
 
 /** A file for the editor to show, and the lines to jump to. */
-export interface Opened {
+export interface EditorTarget {
   readonly path: string;
   readonly line?: number;
   readonly lastLine?: number;
@@ -32,7 +32,7 @@ export function withPaste({ path, code, replaces }: Paste, files: Files): Files 
 }
 
 /** Returns the lines that a sample replaces, or the sample's own lines once it's pasted. */
-export function placeOfPaste({ path, code, replaces }: Paste, files: Files): Opened | undefined {
+export function placeOfPaste({ path, code, replaces }: Paste, files: Files): EditorTarget | undefined {
   const text = textOf(files, path);
   const [first = '', ...others] = text.includes(code.trim()) ? [code.trim()] : replaces;
   const start = text.indexOf(first);
@@ -49,7 +49,7 @@ export function placeOfPaste({ path, code, replaces }: Paste, files: Files): Ope
  * Returns where the work of a step starts: at its first open sample, or at a function that our solution changes. A site
  * without that solution looks for a stub that the step names.
  */
-export function startOfWork({ actions, html, step }: HandoutPage, files: Files): Opened | undefined {
+export function startOfWork({ actions, html, step }: HandoutPage, files: Files): EditorTarget | undefined {
   for (const action of actions)
     if ('paste' in action && stateOfPaste(action.paste, files) === 'open')
       return placeOfPaste(action.paste, files);

@@ -4,11 +4,11 @@ import { includesStep } from '@lockstep/handouts/steps';
 import { playgroundAsset, type Guide } from '../../playground/guide.ts';
 import { loadJson } from '../assets.ts';
 import { useLoaded } from '../context.ts';
-import { useBench } from './bench.ts';
+import { useLabPage } from './bench.ts';
 
 /** The challenges that show this step's problem, or free play. */
 export function PlaygroundLinks({ step }: { readonly step: string }): VNode | null {
-  const { lab } = useBench();
+  const { lab } = useLabPage();
   const { value: guide } = useLoaded(() => loadJson<Guide>(playgroundAsset(lab.id)), []);
   if (guide === undefined) return null;
   const all = [{ id: 'free', title: say('Free play'), steps: guide.steps }, ...guide.challenges];

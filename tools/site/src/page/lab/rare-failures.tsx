@@ -1,9 +1,9 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import type { RunTranslator, TestSummary } from '../../formats.ts';
-import { useBench } from './bench.ts';
+import { useLabPage } from './bench.ts';
 import { seedsToSettle } from './failure-status.ts';
-import { LOOK_MINUTES, useOtherSeeds } from './known-failures.ts';
+import { SEED_SEARCH_MINUTES, useOtherSeeds } from './known-failures.ts';
 
 interface Props {
   readonly tests: readonly TestSummary[];
@@ -12,7 +12,7 @@ interface Props {
 
 /** The known failures of tests that pass the usual seeds, and the button that looks for more. */
 export function RareFailures({ tests, translator }: Props): VNode | null {
-  const { trials, showTimeline } = useBench();
+  const { trials, showTimeline } = useLabPage();
   const { known, doing, passed, progress, error, look, stop, forget } = useOtherSeeds(tests);
   // A failure stays in view while the student edits the code.
   const passing = tests.filter(({ id }) => trials.results[id]?.status === 'pass');
@@ -64,7 +64,7 @@ export function RareFailures({ tests, translator }: Props): VNode | null {
           <button type="button" class="link" onClick={doing === 'looking' ? stop : look}>
             {doing === 'looking'
               ? say('Stop looking')
-              : say('Look for a rare failure ({1} minutes)', LOOK_MINUTES)}
+              : say('Look for a rare failure ({1} minutes)', SEED_SEARCH_MINUTES)}
           </button>
           {doing === 'looking' && <progress value={progress} aria-label={say('Running…')} />}
           {passed !== undefined && (

@@ -7,37 +7,37 @@ import type { RunTranslator, TestSummary } from '../../formats.ts';
 import { loadTranslator, useLoaded, useSite } from '../context.ts';
 import { runsLeft } from '../runs-left.ts';
 import { testsIn, type TestRun } from '../testing.ts';
-import { useBench, type Bench } from './bench.ts';
+import { useLabPage, type LabPageState } from './bench.ts';
 import { Details, WithPlaces } from './details.tsx';
-import { Mark, sayPoints, type State } from './marks.tsx';
+import { Mark, formatPoints, type State } from './marks.tsx';
 import { isOwnScope, partsIn, STEP, stepOfTest, stepPages, testsNamed } from './outline.ts';
 import { RareFailures } from './rare-failures.tsx';
 import type { Result } from './scores.ts';
-import type { Trials } from './trials.ts';
+import type { LabTests } from './lab-tests.ts';
 import { TypeErrors } from './type-errors.tsx';
 
 /** What is known of a test, or `undefined` if it has never run. */
-export function stateOfTest(trials: Trials, test: string): State | undefined {
+export function stateOfTest(trials: LabTests, test: string): State | undefined {
   return stateInRun(trials, test) ?? trials.progress.tests.get(test)?.verdict.status;
 }
 
 /** The state of a test's row. Unlike {@link stateOfTest}, it's about the seeds that the student has just run. */
-function stateOfRow(trials: Trials, test: string): State | undefined {
+function stateOfRow(trials: LabTests, test: string): State | undefined {
   return stateInRun(trials, test) ?? trials.results[test]?.status;
 }
 
-function stateInRun({ run, results }: Trials, test: string): State | undefined {
+function stateInRun({ run, results }: LabTests, test: string): State | undefined {
   if (run?.isRunning !== true || !testsIn(run.parts).includes(test)) return undefined;
   const status = results[test]?.status;
   return run.outcomes.has(test) && status !== 'unfinished' ? status : 'running';
 }
 
-function chosenTests({ trials, current }: Bench): TestSummary[] {
+function chosenTests({ trials, current }: LabPageState): TestSummary[] {
   return partsIn(trials.own.content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
 }
 
 /** The last step of the chosen tests that waits for earlier steps. Its setbacks include those of the others. */
-function waitingStep(bench: Bench): (StepProgress & { readonly id: string }) | undefined {
+function waitingStep(bench: LabPageState): (StepProgress & { readonly id: string }) | undefined {
   const { content, trials, current } = bench;
   const chosen = chosenTests(bench).map(({ id }) => id);
   return stepPages(content)
@@ -54,7 +54,7 @@ function waitingStep(bench: Bench): (StepProgress & { readonly id: string }) | u
 }
 
 /** Lists the chosen tests, after a test of each earlier step that keeps them from counting. */
-export function shownTests(bench: Bench): TestSummary[] {
+export function shownTests(bench: LabPageState): TestSummary[] {
   const tests = chosenTests(bench);
   const earlier = testsNamed(bench.content, waitingStep(bench)?.setbacks.map(({ test }) => test) ?? []);
   return [...earlier.filter((one) => !tests.some(({ id }) => id === one.id)), ...tests];
@@ -62,7 +62,7 @@ export function shownTests(bench: Bench): TestSummary[] {
 
 /** The chosen tests with their latest results, failures first. */
 export function Results({ onHints }: { readonly onHints: () => void }): VNode {
-  const bench = useBench();
+  const bench = useLabPage();
   const { trials } = bench;
   const { language } = useSite();
   const { value: translator } = useLoaded(() => loadTranslator(language), []);
@@ -82,7 +82,7 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
           {say(
             'Part {1} loses at least {2}, because seed {3} of {4} violated safety.',
             part,
-            sayPoints(atLeast),
+            formatPoints(atLeast),
             seed,
             test,
           )}{' '}
@@ -114,7 +114,7 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
 }
 
 function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
-  const bench = useBench();
+  const bench = useLabPage();
   const { content, trials, run: start, showTimeline } = bench;
   const { run, isConfirming } = trials;
   if (run?.isRunning === true) return <Running run={run} />;
@@ -189,7 +189,7 @@ function isRunOf(run: TestRun | undefined, tests: readonly TestSummary[]): boole
 }
 
 function NoTestRan({ run, hasResults }: { readonly run: TestRun; readonly hasResults: boolean }): VNode {
-  const hasChanged = !isSame(run.subject.files ?? {}, useBench().trials.subject().files ?? {});
+  const hasChanged = !isSame(run.subject.files ?? {}, useLabPage().trials.subject().files ?? {});
   return (
     <p class="summary" role="status">
       <b class="bad">{say('No test ran.')}</b>
@@ -200,14 +200,14 @@ function NoTestRan({ run, hasResults }: { readonly run: TestRun; readonly hasRes
 }
 
 /** If a test has just passed, returns its known failure with another seed on the same code. */
-function failureBehind({ test, status }: Result, { progress }: Trials): Result | undefined {
+function failureBehind({ test, status }: Result, { progress }: LabTests): Result | undefined {
   const { verdict } = progress.tests.get(test) ?? {};
   return status === 'pass' && verdict?.status === 'fail' ? verdict : undefined;
 }
 
 /** Says why a step has no tick, although its own tests pass. */
 function MissingTick({ hasPassed }: { readonly hasPassed: boolean }): VNode | null {
-  const waiting = waitingStep(useBench());
+  const waiting = waitingStep(useLabPage());
   if (waiting === undefined) return null;
   const [first, ...others] = waiting.setbacks.map(({ earlier }) => earlier);
   if (first !== undefined)
@@ -227,7 +227,7 @@ function MissingTick({ hasPassed }: { readonly hasPassed: boolean }): VNode | nu
 }
 
 function Running({ run }: { readonly run: TestRun }): VNode {
-  const { isChecking, isConfirming } = useBench().trials;
+  const { isChecking, isConfirming } = useLabPage().trials;
   const done = [...run.outcomes.values()].flat().length;
   const all = testsIn(run.parts).reduce((sum, test) => sum + runsLeft(run, test), done);
   const doing = isConfirming ? say('The step has passed. Checking the whole part…') : say('Running…');
@@ -248,7 +248,7 @@ interface RowProps {
 }
 
 function Row({ test, translator, isOpen, onToggle, onHints }: RowProps): VNode {
-  const { trials } = useBench();
+  const { trials } = useLabPage();
   const state = stateOfRow(trials, test.id);
   const isWaiting = state === 'running' && trials.run?.outcomes.has(test.id) !== true;
   const result = isWaiting ? undefined : trials.results[test.id];

@@ -2,7 +2,7 @@ import { LineIndex, type SourceLines, type SourcePlace } from '@lockstep/simulat
 import { useRef, useState } from 'preact/hooks';
 import type { RunMarks } from '../editor-run.ts';
 import type { EditorLink } from '../run-pane.tsx';
-import { useBench } from './bench.ts';
+import { useLabPage } from './bench.ts';
 import { lineAfterEdits, movedLines } from './moved-lines.ts';
 import type { Panes } from './panes.ts';
 
@@ -26,7 +26,7 @@ interface Shown {
 
 /** Keeps the editor and the timeline on the same line. */
 export function useRunLines(panes: Panes): RunLines {
-  const { work, open } = useBench();
+  const { work, open } = useLabPage();
   const shown = useRef<Shown>(undefined);
   const lastSelectedIn = useRef<Panes['wanted']>(undefined);
   const [selected, setSelected] = useState<Record<'main' | 'ran', readonly SourcePlace[]>>();

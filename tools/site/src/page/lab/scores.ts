@@ -1,9 +1,9 @@
 /* Turns the outcomes of a test's seeds into the run that is stored. */
-import { counts, COUNTING_SEEDS, type StoredRun, type Tested } from '@lockstep/handouts/progress';
+import { counts, COUNTING_SEEDS, type StoredRun, type CodeVersion } from '@lockstep/handouts/progress';
 import { firstViolation } from '@lockstep/runs/points/deductions';
-import { unbegunIn } from '@lockstep/simulator/failure';
+import { unstartedWorkIn } from '@lockstep/simulator/failure';
 import type { BoundResult } from '@lockstep/simulator/suite';
-import type { FailureView, WordedFailure } from '@lockstep/viewer/run-view';
+import type { FailureView, LocalizedFailure } from '@lockstep/viewer/run-view';
 import type { Outcome, TestSummary } from '../../formats.ts';
 import { runsLeft } from '../runs-left.ts';
 import type { TestRun } from '../testing.ts';
@@ -12,7 +12,7 @@ import type { TestRun } from '../testing.ts';
 export interface Result extends StoredRun {
   readonly passes: number;
   readonly hashes: readonly string[];
-  readonly failure?: (Pick<FailureView, 'headline' | 'prints'> & WordedFailure) | undefined;
+  readonly failure?: (Pick<FailureView, 'headline' | 'prints'> & LocalizedFailure) | undefined;
   /** True if the failure is about one of the lab's limits. */
   readonly breaksLimit?: boolean;
   /** A situation that a run didn't reach. */
@@ -25,7 +25,7 @@ export interface Result extends StoredRun {
 export type Results = Readonly<Record<string, Result | undefined>>;
 
 /** What all results of one run of the tests share. */
-export type Origin = Tested & Pick<StoredRun, 'at' | 'forStep'>;
+export type Origin = CodeVersion & Pick<StoredRun, 'at' | 'forStep'>;
 
 /** True if a run has passed all its tests, and counts. A run without tests doesn't. */
 export function isClean(run: TestRun): boolean {
@@ -65,7 +65,7 @@ function resultOf(run: TestRun, test: TestSummary): Omit<Result, keyof Origin> {
   return {
     ...result,
     violation: firstViolation(test, runs),
-    isUnbegun: failed.verdict.notImplemented === true || unbegunIn(failed.verdict) !== undefined,
+    isUnbegun: failed.verdict.notImplemented === true || unstartedWorkIn(failed.verdict) !== undefined,
     failure: run.explanations.get(id) ?? plain,
     breaksLimit: failed.verdict.kind === 'budget',
   };

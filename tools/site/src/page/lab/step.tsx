@@ -4,11 +4,11 @@ import { useEffect, useRef } from 'preact/hooks';
 import { QUESTIONS, SHORT_COURSE } from '@lockstep/handouts/course';
 import { COUNTING_SEEDS } from '@lockstep/handouts/progress';
 import type { HandoutPage } from '../../formats.ts';
-import { useBench } from './bench.ts';
+import { useLabPage } from './bench.ts';
 import { stateOfStep } from './contents.tsx';
 import { Confetti } from './finished.tsx';
 import { Stuck } from './help.tsx';
-import { Icon, Mark, sayPart, sayPoints, shortcut } from './marks.tsx';
+import { Icon, Mark, formatPartTitle, formatPoints, shortcut } from './marks.tsx';
 import { STEP, stepPages, testsOfStep, type StepPage } from './outline.ts';
 import { PlaygroundLinks } from './playground-links.tsx';
 import { stateOfTest } from './results.tsx';
@@ -16,7 +16,7 @@ import { Text } from './text.tsx';
 
 /** A step: its text and hints, the tests that it must pass, and where to get more help. */
 export function Step({ page }: { readonly page: StepPage }): VNode {
-  const { lab, content, trials } = useBench();
+  const { lab, content, trials } = useLabPage();
   const { stop } = content;
   const { step } = page;
   const part = content.parts.find(({ id }) => id === step.part);
@@ -26,7 +26,7 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
   return (
     <>
       <p class="eyebrow">
-        {content.isQuestion ? lab.title : (stop?.title ?? (part && sayPart(part)))}{' '}
+        {content.isQuestion ? lab.title : (stop?.title ?? (part && formatPartTitle(part)))}{' '}
         {!stop && <span>{say('{1} of {2}', siblings.indexOf(page) + 1, siblings.length)}</span>}
       </p>
       <h1>
@@ -57,7 +57,7 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
                 }
               />
               <b>{title}</b>
-              <span class="soft">{points > 0 && sayPoints(points)}</span>
+              <span class="soft">{points > 0 && formatPoints(points)}</span>
               <p class="soft">
                 {about} {trials.isStale(id) && <em>{say('The code has changed since.')}</em>}
               </p>
@@ -78,7 +78,7 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
 
 /** A step's own text. Once the step has passed, our answer to its question unfolds. */
 function StepText({ page }: { readonly page: StepPage }): VNode {
-  const { trials, justDone } = useBench();
+  const { trials, justDone } = useLabPage();
   const root = useRef<HTMLDivElement>(null);
   const hasPassed = trials.progress.passed.steps.includes(page.step.id);
   const isNew = justDone.includes(page.step.id);
@@ -97,7 +97,7 @@ function StepText({ page }: { readonly page: StepPage }): VNode {
 
 /** Says that tests fail, and if that's only known of other code. */
 function Failure({ tests, text }: { readonly tests: readonly string[]; readonly text: string }): VNode {
-  const { progress } = useBench().trials;
+  const { progress } = useLabPage().trials;
   const isCurrent = tests.some((id) => progress.tests.get(id)?.isCurrent === true);
   return (
     <span>
@@ -114,7 +114,7 @@ interface FooterProps {
 
 /** The bar below a step. It runs the step's tests, and leads on once they pass. */
 export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
-  const bench = useBench();
+  const bench = useLabPage();
   const { content, trials, justDone, href } = bench;
   const isRunning = trials.run?.isRunning === true;
   const { state, setbacks: [setback] = [] } = trials.progress.steps.get(step.id) ?? {};
@@ -139,7 +139,7 @@ export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
             </span>
             <span>
               <b>{state === 'passed' ? say('Step passed') : say('Passed earlier')}</b>{' '}
-              {step.points > 0 && <small>+{sayPoints(step.points)}</small>}
+              {step.points > 0 && <small>+{formatPoints(step.points)}</small>}
             </span>
           </>
         )}

@@ -3,8 +3,8 @@ import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Action, Document } from '../../formats.ts';
 import { loadModule } from '../assets.ts';
-import { Reading } from '../reading.tsx';
-import { useBench } from './bench.ts';
+import { HandoutPage } from '../reading.tsx';
+import { useLabPage } from './bench.ts';
 import { placeOfPaste, stateOfPaste, withPaste } from './places.ts';
 
 /** How long a button says that it has copied its sample. */
@@ -12,7 +12,7 @@ const COPIED_MS = 2_000;
 
 /** A text from the handout. Its buttons open files, and copy or paste samples of code. */
 export function Text({ text }: { readonly text: Document }): VNode {
-  const { work, open, run } = useBench();
+  const { work, open, run } = useLabPage();
   const root = useRef<HTMLDivElement>(null);
   const all = (selector: string): HTMLElement[] => [
     ...(root.current?.querySelectorAll<HTMLElement>(selector) ?? []),
@@ -49,7 +49,7 @@ export function Text({ text }: { readonly text: Document }): VNode {
   };
   return (
     <div ref={root}>
-      <Reading text={text} onButton={onButton} />
+      <HandoutPage text={text} onButton={onButton} />
     </div>
   );
 }

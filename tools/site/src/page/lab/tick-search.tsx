@@ -2,19 +2,19 @@
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { COUNTING_SEEDS, type Tested } from '@lockstep/handouts/progress';
+import { COUNTING_SEEDS, type CodeVersion } from '@lockstep/handouts/progress';
 import type { LabContent, PageStep } from '../../formats.ts';
 import { noteOfOpening } from '../progress.ts';
-import type { Subject } from '../runner.ts';
+import type { CodeUnderTest } from '../runner.ts';
 import { useStored, WORKSPACES } from '../work.ts';
-import { useBench } from './bench.ts';
-import { useLedger, type Ledger } from './ledger.ts';
+import { useLabPage } from './bench.ts';
+import { useWorkspaceRuns, type WorkspaceRuns } from './ledger.ts';
 import { partsIn, STEP, stepPages } from './outline.ts';
 import { isClean } from './scores.ts';
 
 /** Finds the ticks of opened work, and says how that went. A search that a reload has interrupted goes on. */
 export function TickSearch(): VNode | null {
-  const { work, trials, current, href } = useBench();
+  const { work, trials, current, href } = useLabPage();
   const [opening] = useStored(() => [WORKSPACES.note(noteOfOpening(work.lab))]);
   const [hasEnded, setEnded] = useState(false);
   const end = (isComplete: boolean): void => {
@@ -46,9 +46,9 @@ export function TickSearch(): VNode | null {
 
 /** Searches for as long as it's on the page. */
 function Search({ onEnd }: { readonly onEnd: (isComplete: boolean) => void }): VNode {
-  const { content, work, trials } = useBench();
+  const { content, work, trials } = useLabPage();
   const [code] = useState(() => ({ subject: trials.subject(), tested: trials.tested() }));
-  const ledger = useLedger(work.lab, content, trials.tested());
+  const ledger = useWorkspaceRuns(work.lab, content, trials.tested());
   const [step, setStep] = useState<string>();
   useEffect(() => {
     const closing = new AbortController();
@@ -75,7 +75,7 @@ function Search({ onEnd }: { readonly onEnd: (isComplete: boolean) => void }): V
 }
 
 /** A step without tests gets its tick from the step that it prepares. */
-function stepsToTry(content: LabContent, ledger: Ledger, tested: Tested): PageStep[] {
+function stepsToTry(content: LabContent, ledger: WorkspaceRuns, tested: CodeVersion): PageStep[] {
   const { next, done } = ledger.progressOn(tested);
   const steps = stepPages(content).map(({ step }) => step);
   const ahead = next === undefined ? [] : steps.slice(steps.findIndex(({ id }) => id === next));
@@ -84,8 +84,8 @@ function stepsToTry(content: LabContent, ledger: Ledger, tested: Tested): PageSt
 
 async function tryStep(
   content: LabContent,
-  ledger: Ledger,
-  { subject, tested }: { readonly subject: Subject; readonly tested: Tested },
+  ledger: WorkspaceRuns,
+  { subject, tested }: { readonly subject: CodeUnderTest; readonly tested: CodeVersion },
   step: PageStep,
 ): Promise<boolean> {
   const run = await ledger.checking.start(subject, partsIn(content, STEP, step), COUNTING_SEEDS);

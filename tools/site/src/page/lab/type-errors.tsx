@@ -4,7 +4,7 @@ import { useMemo } from 'preact/hooks';
 import { isOwnTestFile, type Files } from '@lockstep/handouts/files';
 import { useLoaded, useSite } from '../context.ts';
 import { loadCompiler } from '../runner.ts';
-import { useBench } from './bench.ts';
+import { useLabPage } from './bench.ts';
 import { loadTypes } from './code-pane.tsx';
 import { WithPlaces } from './details.tsx';
 
@@ -13,7 +13,7 @@ const MAX_ERRORS = 3;
 
 /** Lists the type errors of the code that ran last, as links. The editor's marks may be out of view. */
 export function TypeErrors(): VNode | null {
-  const { trials, work } = useBench();
+  const { trials, work } = useLabPage();
   const { language } = useSite();
   const tested = trials.run?.subject.files;
   const files = useMemo(() => tested ?? work.files(), [tested]);

@@ -7,7 +7,7 @@ import { lastPlaceIn, saveLastPlace } from '../progress.ts';
 import { RunPane } from '../run-pane.tsx';
 import { failureToShow } from '../testing.ts';
 import { useWork, WORKSPACES } from '../work.ts';
-import { BenchContext, useBench, type Bench } from './bench.ts';
+import { LabPageContext, useLabPage, type LabPageState } from './bench.ts';
 import { CodePane } from './code-pane.tsx';
 import { Contents, Header } from './contents.tsx';
 import { Controls } from './controls.tsx';
@@ -24,12 +24,12 @@ import {
 } from './outline.ts';
 import { Page } from './page.tsx';
 import { usePanes, type Panes } from './panes.ts';
-import { startOfWork, type Opened } from './places.ts';
+import { startOfWork, type EditorTarget } from './places.ts';
 import { Results, shownTests } from './results.tsx';
 import { useRunLines } from './run-lines.ts';
 import { useSkipLink } from './skip-link.tsx';
 import { Splitter } from './splitter.tsx';
-import { useTrials, type Choice, type Trials } from './trials.ts';
+import { useLabTests, type Choice, type LabTests } from './lab-tests.ts';
 import { useUndoable } from './undoable.ts';
 
 interface Props {
@@ -48,7 +48,7 @@ function isStart({ page }: Destination): boolean {
 /** The page of one lab. It shows a page of the handout or a run, next to the code and its tests. */
 export function Workbench({ lab, anchor, content, below }: Props): VNode {
   const work = useUndoable(useWork(workspaceOf(lab.id, content), content.starter));
-  const trials = useTrials(lab, content, below, work);
+  const trials = useLabTests(lab, content, below, work);
   const href = (page: string): string => `${routeOf(lab.id, content)}/${page}`;
   const destination = destinationOf(content, anchor) ??
     destinationOf(content, lastPlaceIn(work.lab)?.page) ?? { page: content.pages[0]?.id ?? 'api' };
@@ -56,10 +56,10 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
   const panes = usePanes(work.lab, destination.page, (asked) => trials.wanted(asked));
   // The open file, and the last step that the editor and the choice of tests have moved to.
   const file = useMemory(`file/${work.lab}`, { path: lab.entry, step: '' });
-  const [opened, setOpened] = useState<Opened>({ path: file.get().path });
+  const [opened, setOpened] = useState<EditorTarget>({ path: file.get().path });
   const [justDone, setJustDone] = useState<readonly string[]>([]);
   const [solution, showSolution] = useState<Files>();
-  const open = (next: Opened): void => {
+  const open = (next: EditorTarget): void => {
     setOpened(next);
     if (next.isPreview !== true) file.note({ path: next.path });
     if (next.isQuiet !== true) panes.turnTo('code');
@@ -95,7 +95,7 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
     if (destination.target !== undefined) panes.turnTo('page');
     location.replace(href(destination.page));
   }, [anchor]);
-  const bench: Bench = {
+  const bench: LabPageState = {
     lab,
     content,
     work,
@@ -110,9 +110,9 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
     showTimeline: (asked) => (panes.setRun(asked), panes.turnTo('run')),
   };
   return (
-    <BenchContext.Provider value={bench}>
+    <LabPageContext.Provider value={bench}>
       <Layout panes={panes} destination={destination} opened={opened} />
-    </BenchContext.Provider>
+    </LabPageContext.Provider>
   );
 }
 
@@ -126,7 +126,7 @@ function currentStep(
   lab: string,
   content: LabContent,
   page: string,
-  { progress }: Trials,
+  { progress }: LabTests,
 ): StepPage | undefined {
   const steps = stepPages(content);
   const left = steps.filter(({ step }) => !progress.done.steps.includes(step.id));
@@ -146,10 +146,10 @@ const SIZES = { page: 40, run: 56, results: 27, failure: 46 };
 function Layout(props: {
   readonly panes: Panes;
   readonly destination: Destination;
-  readonly opened: Opened;
+  readonly opened: EditorTarget;
 }): VNode {
   const { panes, destination, opened } = props;
-  const bench = useBench();
+  const bench = useLabPage();
   const { lab, work, trials, run, open } = bench;
   const sizes = useMemory('sizes', SIZES);
   const left = panes.side === 'run' || destination.page.startsWith('solution-') ? 'run' : 'page';

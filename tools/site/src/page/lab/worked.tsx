@@ -9,7 +9,7 @@ import { loadJson } from '../assets.ts';
 import { Changes } from '../changes.tsx';
 import { useLoaded } from '../context.ts';
 import { Waiting } from '../run-pane.tsx';
-import { useBench } from './bench.ts';
+import { useLabPage } from './bench.ts';
 import { isSolved, stepBefore, type StepPage } from './outline.ts';
 
 /** Loads the code before and after each step that the site has our solution to. */
@@ -18,8 +18,14 @@ export async function loadWorkedSteps(lab: string): Promise<WorkedStep[]> {
 }
 
 /** The page with a step's solution. With `isStart`, it offers the code that the step begins with. */
-export function Worked({ page, isStart }: { readonly page: StepPage; readonly isStart: boolean }): VNode {
-  const { lab, content, work, href } = useBench();
+export function WorkedSolutionPage({
+  page,
+  isStart,
+}: {
+  readonly page: StepPage;
+  readonly isStart: boolean;
+}): VNode {
+  const { lab, content, work, href } = useLabPage();
   const source = isStart ? stepBefore(content, page) : page;
   const isThere = isSolved(content, source);
   const { value: steps = [], error } = useLoaded(async () => (isThere ? loadWorkedSteps(lab.id) : []), []);

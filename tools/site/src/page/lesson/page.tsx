@@ -1,13 +1,13 @@
-import { Reel } from '@lockstep/viewer/page/system';
+import { FilmIndex } from '@lockstep/viewer/page/system';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { stopId, type Stop } from '../../formats.ts';
+import { stopId, type CourseStop } from '../../formats.ts';
 import { COURSE_LESSON, type Clip, type RecordedLesson } from '../../lesson/lesson.ts';
 import { playgroundAsset, type Guide } from '../../playground/guide.ts';
 import { loadJson } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
-import { hasFirstEvening, lastPlaceIn } from '../progress.ts';
+import { startsWithKvIntro, lastPlaceIn } from '../progress.ts';
 import { isMotionReduced, usePlayback } from '../playground/playback.ts';
 import { Stage } from '../playground/stage.tsx';
 import { hrefOfStop } from '../stops.tsx';
@@ -52,7 +52,7 @@ export function LessonPage({ id, lesson, index }: Props): VNode {
   const { clips, latencyMs } = lesson;
   const clip = clips[index] as Clip;
   const { nowMs, isOver, seek } = useClock(clip, index);
-  const still = useMemo(() => new Reel(clip.take.film), [clip]).at(nowMs * 1000);
+  const still = useMemo(() => new FilmIndex(clip.take.film), [clip]).at(nowMs * 1000);
   const isLast = index === clips.length - 1;
   // The browser's Back button should leave the lesson.
   const goTo = (i: number): void => void (i in clips && location.replace(hrefOfScene(id, i)));
@@ -172,7 +172,7 @@ function Ending({ id }: { readonly id: string }): VNode {
   const { labs, stops = [] } = useSite();
   const stop = lastVisited(stops.filter(({ lab }) => id === COURSE_LESSON || lab === id));
   const { value: guide } = useLoaded(() => loadJson<Guide>(playgroundAsset(id)), []);
-  const isFirstEvening = id === COURSE_LESSON && hasFirstEvening(labs);
+  const isFirstEvening = id === COURSE_LESSON && startsWithKvIntro(labs);
   const links =
     id === COURSE_LESSON
       ? labs.filter(hasOwnLesson).map((lab) => [`#/lesson/${lab.id}`, lab.title])
@@ -202,7 +202,7 @@ function Ending({ id }: { readonly id: string }): VNode {
   );
 }
 
-function lastVisited(stops: readonly Stop[]): Stop | undefined {
-  const visitOf = ({ lab }: Stop): number => lastPlaceIn(stopId(lab))?.at ?? 0;
+function lastVisited(stops: readonly CourseStop[]): CourseStop | undefined {
+  const visitOf = ({ lab }: CourseStop): number => lastPlaceIn(stopId(lab))?.at ?? 0;
   return stops.filter((stop) => visitOf(stop) > 0).sort((a, b) => visitOf(b) - visitOf(a))[0];
 }

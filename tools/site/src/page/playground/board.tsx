@@ -1,9 +1,9 @@
-import type { News, Row } from '@lockstep/simulator/picture';
+import type { PlaygroundNotice, Row } from '@lockstep/simulator/picture';
 import {
-  classOfFlight,
+  classOfInFlightMessage,
   isSecondClick,
   Packet,
-  Reel,
+  FilmIndex,
   Table,
   type Controls,
 } from '@lockstep/viewer/page/system';
@@ -12,8 +12,8 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { Guide, Move } from '../../playground/guide.ts';
 import { linesOf } from '../../playground/lines.ts';
-import { dropOf, shortMethod, type Message, type Take } from '../../playground/take.ts';
-import { sayTime, TimeControls } from './controls.tsx';
+import { dropOf, shortMethod, type Message, type PlaygroundRun } from '../../playground/take.ts';
+import { formatTime, TimeControls } from './controls.tsx';
 import type { Playback } from './playback.ts';
 import { Stage } from './stage.tsx';
 
@@ -23,7 +23,7 @@ type Act = (action: Omit<Move, 'atMs'>) => void;
 
 interface Props {
   readonly guide: Guide;
-  readonly take: Take;
+  readonly take: PlaygroundRun;
   readonly playback: Playback;
   readonly isBusy?: boolean;
   readonly hasCrashes?: boolean;
@@ -40,7 +40,7 @@ export function Board(props: Props): VNode {
   const { guide, take, playback, isBusy = false, hasCrashes = true, act, tools, children } = props;
   const { nowMs } = playback;
   const lines = useMemo(() => linesOf(take), [take]);
-  const still = useMemo(() => new Reel(take.film), [take]).at(nowMs * 1000);
+  const still = useMemo(() => new FilmIndex(take.film), [take]).at(nowMs * 1000);
   const [pickedId, setPickedId] = useState<string>();
   const picked = take.messages.find(
     ({ id, atMs, endMs }) => id === pickedId && atMs <= nowMs && nowMs < endMs,
@@ -149,7 +149,7 @@ function Legend({ guide, hasTimers }: { readonly guide: Guide; readonly hasTimer
     <ul class="symbols">
       {kinds.map((kind) => (
         <li>
-          <svg class={classOfFlight(kind)} viewBox="-11 -11 22 22" aria-hidden="true">
+          <svg class={classOfInFlightMessage(kind)} viewBox="-11 -11 22 22" aria-hidden="true">
             <Packet />
           </svg>
           {kind.name}
@@ -197,7 +197,7 @@ function Events({
   lines,
   playback,
 }: {
-  readonly lines: readonly News[];
+  readonly lines: readonly PlaygroundNotice[];
   readonly playback: Playback;
 }): VNode {
   return (
@@ -214,7 +214,7 @@ function Events({
                 title={say('Rewind to here')}
                 onClick={() => (playback.setPlaying(false), playback.seek(atMs))}
               >
-                <span class="time">{sayTime(atMs)}</span> {text}
+                <span class="time">{formatTime(atMs)}</span> {text}
               </button>
             </li>
           ))}

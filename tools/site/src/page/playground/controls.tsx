@@ -1,4 +1,4 @@
-import type { News } from '@lockstep/simulator/picture';
+import type { PlaygroundNotice } from '@lockstep/simulator/picture';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
@@ -17,11 +17,11 @@ interface Props {
   readonly playback: Playback;
   readonly endMs: number;
   /** The events to mark on the slider. */
-  readonly lines: readonly News[];
+  readonly lines: readonly PlaygroundNotice[];
 }
 
 /** Formats a virtual time. */
-export function sayTime(ms: number): string {
+export function formatTime(ms: number): string {
   return `${(ms / 1000).toFixed(2)} s`;
 }
 
@@ -70,7 +70,7 @@ export function Scrubber({ playback, endMs, lines }: Props): VNode {
         <input
           type="range"
           aria-label={say('Time')}
-          aria-valuetext={sayTime(nowMs)}
+          aria-valuetext={formatTime(nowMs)}
           max={endMs}
           value={Math.floor(nowMs)}
           onInput={({ currentTarget }) => (setPlaying(false), seek(currentTarget.valueAsNumber))}
@@ -135,7 +135,7 @@ export function TimeControls({ playback, endMs, lines }: Props): VNode {
   return (
     <div class="transport">
       <Scrubber playback={playback} endMs={endMs} lines={marked} />
-      <span class="time">{sayTime(nowMs)}</span>
+      <span class="time">{formatTime(nowMs)}</span>
       <IconButton icon="back" label={say('Previous event')} onClick={() => stopAt(previous)} />
       <IconButton icon="forward" label={say('Next event')} isNamed onClick={() => stopAt(next)} />
       {speeds}

@@ -3,9 +3,9 @@ import { useEffect, useState } from 'preact/hooks';
 import { messageOf } from '../../channel.ts';
 import type { Move, Opening } from '../../playground/guide.ts';
 import { MOVE_MS, withMove, withoutLastMove } from '../../playground/moves.ts';
-import type { Script, Take } from '../../playground/take.ts';
+import type { Script, PlaygroundRun } from '../../playground/take.ts';
 import { loadTranslator, useSite } from '../context.ts';
-import { Runner, stackOf, type Subject } from '../runner.ts';
+import { Runner, stackOf, type CodeUnderTest } from '../runner.ts';
 import { isMotionReduced, usePlayback, type Playback } from './playback.ts';
 
 /** Each move reruns the whole script, so we limit its length. */
@@ -15,14 +15,14 @@ const GROWTH_MS = 3_000;
 
 /** How a game begins. */
 export interface Setup extends Omit<Script, 'untilMs'>, Pick<Opening, 'startMs' | 'isPaused'> {
-  readonly subject: Subject;
+  readonly subject: CodeUnderTest;
   /** Tells this game from those of other labs, challenges and code. */
   readonly id: string;
 }
 
 /** A run that the player can change. */
 export interface Game {
-  readonly take: Take | undefined;
+  readonly take: PlaygroundRun | undefined;
   readonly script: Script;
   readonly error: string | undefined;
   /** True until the take includes the last move. */
@@ -104,21 +104,21 @@ export function useGame({ id, subject, isPaused = false, startMs = 0, ...given }
 }
 
 interface Recorded {
-  readonly take?: Take | undefined;
+  readonly take?: PlaygroundRun | undefined;
   /** The very list that the script had. The take has only a copy. */
   readonly moves?: readonly Move[];
   readonly error?: string;
 }
 
 /** Keeps the previous take until the next one is ready. */
-function useTake(subject: Subject, script: Script): Recorded {
+function useTake(subject: CodeUnderTest, script: Script): Recorded {
   const { labs, language } = useSite();
   const [recorded, setRecorded] = useState<Recorded>({});
   const [starting] = useState(async () => new Runner(subject.lab, await stackOf(subject, labs, '')));
   useEffect(() => () => void starting.then((runner) => runner.close()).catch(() => undefined), []);
   useEffect(() => {
     let isWanted = true;
-    const play = async (): Promise<Take | undefined> => {
+    const play = async (): Promise<PlaygroundRun | undefined> => {
       const { take } = await (await starting).run({ test: say('Playground'), seed: '1', script }, false);
       addWords((await loadTranslator(language)).words(take?.phrases ?? []));
       return take;

@@ -4,14 +4,14 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Files } from '@lockstep/handouts/files';
 import { referenceAsset, type LabContent, type LabSummary } from '../../formats.ts';
 import { playgroundAsset, type Challenge, type Guide } from '../../playground/guide.ts';
-import { scriptOf, type Take } from '../../playground/take.ts';
+import { scriptOf, type PlaygroundRun } from '../../playground/take.ts';
 import { hasAsset, loadJson } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
 import { hasLesson } from '../lesson/link.ts';
 import { Waiting } from '../run-pane.tsx';
 import { WORKSPACES } from '../work.ts';
 import type { Setup } from './game.ts';
-import { Live, Recorded } from './players.tsx';
+import { LivePlayer, RecordedPlayer } from './players.tsx';
 import { isSolved, saveSolved } from './solved.ts';
 
 /** Whose code is shown. */
@@ -162,7 +162,7 @@ function Player({
     toLab
   );
   return (
-    <Live
+    <LivePlayer
       guide={guide}
       setup={setupOf(place, layers, files)}
       challenge={challenge}
@@ -200,9 +200,9 @@ function Tour({
   guide,
   challenge,
 }: Pick<Place, 'lab' | 'guide'> & { readonly challenge: Challenge }): VNode {
-  const { value, error } = useLoaded(() => loadJson<Take>(playgroundAsset(lab, challenge.id)), []);
+  const { value, error } = useLoaded(() => loadJson<PlaygroundRun>(playgroundAsset(lab, challenge.id)), []);
   return value ? (
-    <Recorded guide={guide} challenge={challenge} take={value} />
+    <RecordedPlayer guide={guide} challenge={challenge} take={value} />
   ) : (
     <div class="board">
       <Waiting error={error} />

@@ -1,10 +1,10 @@
 import { Report } from '@lockstep/viewer/page/system';
-import type { WordedFailure } from '@lockstep/viewer/run-view';
+import type { LocalizedFailure } from '@lockstep/viewer/run-view';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Challenge, Guide } from '../../playground/guide.ts';
-import { scriptOf, solvedAt, type Take } from '../../playground/take.ts';
+import { scriptOf, solvedAt, type PlaygroundRun } from '../../playground/take.ts';
 import { loadTranslator, useLoaded, useSite } from '../context.ts';
 import { Waiting } from '../run-pane.tsx';
 import { Board } from './board.tsx';
@@ -22,7 +22,7 @@ interface LiveProps {
 }
 
 /** A system that runs in the sandbox. */
-export function Live({ guide, setup, challenge, onward, onSolved }: LiveProps): VNode {
+export function LivePlayer({ guide, setup, challenge, onward, onSolved }: LiveProps): VNode {
   const { take, script, error, isBusy, isWaiting, playback, act, hasMoves, undo, reset } = useGame(setup);
   const solvedMs = challenge && take && solvedAt(challenge, take);
   const solved = playback.nowMs >= (solvedMs ?? Infinity) ? challenge : undefined;
@@ -98,10 +98,10 @@ function invitation(isWaiting: boolean, hasCrashes: boolean): string {
 }
 
 /** The recorded solution to a challenge. */
-export function Recorded(props: {
+export function RecordedPlayer(props: {
   readonly guide: Guide;
   readonly challenge: Challenge;
-  readonly take: Take;
+  readonly take: PlaygroundRun;
 }): VNode {
   const { guide, challenge, take } = props;
   const playback = usePlayback(take.endMs, {
@@ -128,7 +128,7 @@ function Failure({
   isUnwritten,
   isGoal,
 }: {
-  readonly failure: WordedFailure;
+  readonly failure: LocalizedFailure;
   readonly isUnwritten: boolean;
   /** True if the player was asked to cause it. */
   readonly isGoal: boolean;

@@ -6,7 +6,7 @@ import type { Files } from '@lockstep/handouts/files';
 import type { LabContent } from '../../formats.ts';
 import { asTest, playedScript } from '../../playground/as-test.ts';
 import type { Challenge, Guide } from '../../playground/guide.ts';
-import type { Script, Take } from '../../playground/take.ts';
+import type { Script, PlaygroundRun } from '../../playground/take.ts';
 import { download, loadJson } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
 import { WORKSPACES } from '../work.ts';
@@ -18,7 +18,7 @@ interface Props {
   readonly guide: Guide;
   readonly challenge: Challenge | undefined;
   readonly script: Script;
-  readonly take: Take | undefined;
+  readonly take: PlaygroundRun | undefined;
   readonly playback: Playback;
 }
 

@@ -1,7 +1,7 @@
-import { Diagram, type Controls, type Flight, type Still } from '@lockstep/viewer/page/system';
+import { Diagram, type Controls, type InFlightMessage, type FilmFrame } from '@lockstep/viewer/page/system';
 import type { VNode } from 'preact';
 import type { Guide } from '../../playground/guide.ts';
-import { shortMethod, type Take } from '../../playground/take.ts';
+import { shortMethod, type PlaygroundRun } from '../../playground/take.ts';
 import { isMotionReduced } from './playback.ts';
 
 /** How long a cross marks the place where a message was lost. */
@@ -9,8 +9,8 @@ const LOSS_MS = 15;
 
 interface Props {
   readonly guide: Guide;
-  readonly take: Take;
-  readonly still: Still;
+  readonly take: PlaygroundRun;
+  readonly still: FilmFrame;
   readonly nowMs: number;
   /** Absent if the run can't be changed. */
   readonly controls?: Partial<Controls> | undefined;
@@ -23,7 +23,7 @@ export function Stage({ guide, take, nowMs, ...rest }: Props): VNode {
   const { film, messages, timers, verdict, endMs } = take;
   const flights = messages
     .filter((one) => one.atMs <= nowMs && nowMs < one.endMs + (one.isLost ? LOSS_MS : 0))
-    .map((message): Flight => {
+    .map((message): InFlightMessage => {
       // A lost message ends part of the way.
       const wayMs = message.isLost ? guide.latencyMs : message.endMs - message.atMs;
       const share = isMotionReduced() ? 0.15 : (Math.min(nowMs, message.endMs) - message.atMs) / wayMs;

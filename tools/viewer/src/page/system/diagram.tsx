@@ -2,8 +2,8 @@ import type { Film, Machine, Point, Wire } from '@lockstep/simulator/picture';
 import type { VNode } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { say } from '../words.ts';
-import { Flights, type Flight } from './flights.tsx';
-import { piecesOf, type Still } from './reel.ts';
+import { InFlightMessages, type InFlightMessage } from './flights.tsx';
+import { piecesOf, type FilmFrame } from './film-index.ts';
 import {
   ArrowShape,
   asButton,
@@ -23,8 +23,8 @@ export interface Controls {
 
 interface Props {
   readonly film: Film;
-  readonly still: Still;
-  readonly flights: readonly Flight[];
+  readonly still: FilmFrame;
+  readonly flights: readonly InFlightMessage[];
   /** The nodes on which the run has gone wrong. */
   readonly blamed?: readonly (string | undefined)[];
   /** Returns the share of a node's timer that is left. */
@@ -71,14 +71,14 @@ export function Diagram({
           ),
       )}
       {/* Messages come last, so that a click reaches them whatever they fly over. */}
-      <Flights flights={flights} machines={machines} onPick={onPick} pickedId={pickedId} />
+      <InFlightMessages flights={flights} machines={machines} onPick={onPick} pickedId={pickedId} />
     </svg>
   );
 }
 
 /** Returns everything that stands still between two pictures. */
 function shapesOf(
-  still: Still,
+  still: FilmFrame,
   machines: ReadonlyMap<string, Machine<string>>,
   blamed: readonly (string | undefined)[],
   controls: Partial<Controls> | undefined,

@@ -1,10 +1,10 @@
 import type { Machine, Tone } from '@lockstep/simulator/picture';
 import type { VNode } from 'preact';
 import { say } from '../words.ts';
-import { asButton, fitted, reachOf, widthOfText } from './shapes.tsx';
+import { asButton, truncateToWidth, reachOf, widthOfText } from './shapes.tsx';
 
 /** A message on its way. */
-export interface Flight {
+export interface InFlightMessage {
   readonly id: string;
   readonly from: string;
   readonly to: string;
@@ -21,7 +21,7 @@ export interface Flight {
 }
 
 interface Props {
-  readonly flights: readonly Flight[];
+  readonly flights: readonly InFlightMessage[];
   readonly machines: ReadonlyMap<string, Machine<string>>;
   readonly onPick: ((id: string) => void) | undefined;
   readonly pickedId: string | undefined;
@@ -33,14 +33,14 @@ const LABEL = { size: 11, height: 18, widest: 136 };
 const ASIDE = [0, 10, -10, 20, -20, 30, -30];
 
 /** The messages in flight. A label steps aside for another one, and is left out if there is no room. */
-export function Flights({ flights, machines, onPick, pickedId }: Props): VNode {
+export function InFlightMessages({ flights, machines, onPick, pickedId }: Props): VNode {
   const taken: { x: number; y: number; half: number }[] = [];
   const trains = new Set<string>();
   const shapes = flights.slice(0, MAX_FLIGHTS).map((flight) => {
     const { id, method, isLost = false } = flight;
     const [from, to] = [machines.get(flight.from), machines.get(flight.to)];
     if (from === undefined || to === undefined || from === to) return undefined;
-    const text = fitted(say(flight.label ?? ''), LABEL.widest, LABEL.size);
+    const text = truncateToWidth(say(flight.label ?? ''), LABEL.widest, LABEL.size);
     const wanted = text === '' ? 9 : 13 + widthOfText(text, LABEL.size) / 2;
     const { x, y: onWay, degrees } = placeOf(flight, from, to, wanted);
     const isFree = (y: number): boolean =>
@@ -60,7 +60,7 @@ export function Flights({ flights, machines, onPick, pickedId }: Props): VNode {
       // A moving message is gone before the click ends.
       <g
         key={id}
-        class={classOfFlight(flight, id === pickedId)}
+        class={classOfInFlightMessage(flight, id === pickedId)}
         data-id={id}
         transform={`translate(${x} ${y})`}
         onPointerDown={pick}
@@ -92,8 +92,8 @@ export function Packet(): VNode {
 }
 
 /** Returns the classes of a message. */
-export function classOfFlight(
-  { tone, isReply, isMinor }: Pick<Flight, 'tone' | 'isReply' | 'isMinor'>,
+export function classOfInFlightMessage(
+  { tone, isReply, isMinor }: Pick<InFlightMessage, 'tone' | 'isReply' | 'isMinor'>,
   isPicked = false,
 ): string {
   return `packet tone-${tone}${isReply ? ' reply' : ''}${isMinor === true ? ' minor' : ''}${isPicked ? ' picked' : ''}`;
@@ -101,7 +101,7 @@ export function classOfFlight(
 
 /** Messages keep to the right of their link, so that the two directions don't collide, and clear of both machines. */
 function placeOf(
-  { share }: Flight,
+  { share }: InFlightMessage,
   from: Machine<string>,
   to: Machine<string>,
   halfWidth: number,

@@ -8,20 +8,24 @@ const CHARACTER = 0.58;
 const RADIUS = { detail: 25, caption: 30 };
 
 /** Shortens a text to a width. SVG can't do that by itself, and measuring would cost a layout in each frame. */
-export function fitted(text: string, width: number, size = 12): string {
+export function truncateToWidth(text: string, width: number, size = 12): string {
   let room = width / (size * CHARACTER);
   const kept = Array.from(text).filter((character) => (room -= widthOf(character)) >= 0);
   return room >= 0 ? text : `${kept.slice(0, -1).join('')}…`;
 }
 
-/** Like {@link fitted}, but a label such as "ballot 1024" loses its words before it loses a digit. */
-export function fittedLabel(text: string, width: number, size: number): string {
+/** Like {@link truncateToWidth}, but a label such as "ballot 1024" loses its words before it loses a digit. */
+export function truncateLabel(text: string, width: number, size: number): string {
   const number = /^\D+ (\d+)$/.exec(text)?.[1];
-  return fitted(number !== undefined && widthOfText(text, size) > width ? `#${number}` : text, width, size);
+  return truncateToWidth(
+    number !== undefined && widthOfText(text, size) > width ? `#${number}` : text,
+    width,
+    size,
+  );
 }
 
-/** Like {@link fitted}, but a text that ends in a quoted value loses its words first. The value is what differs. */
-export function fittedToken(text: string, width: number): string {
+/** Like {@link truncateToWidth}, but a text that ends in a quoted value loses its words first. The value is what differs. */
+export function truncateToken(text: string, width: number): string {
   const [, words = '', value = ''] = /^([^"]*)("[^"]*")$/.exec(text) ?? [];
   const kept = Array.from(words.trimEnd());
   const shorter = kept.map(
@@ -31,7 +35,10 @@ export function fittedToken(text: string, width: number): string {
         .join('')
         .trimEnd()}… ${value}`,
   );
-  return [text, ...shorter].find((one) => fitted(one, width) === one) ?? fitted(value || text, width);
+  return (
+    [text, ...shorter].find((one) => truncateToWidth(one, width) === one) ??
+    truncateToWidth(value || text, width)
+  );
 }
 
 /** Estimates the width of a text. */
@@ -68,7 +75,7 @@ export function classOf({ tone = 'plain', look }: Chip<string>): string {
 }
 
 /** Names what is wrong with a machine. */
-export function sayOutage(outage: NonNullable<Machine['outage']>): string {
+export function formatOutage(outage: NonNullable<Machine['outage']>): string {
   return { down: say('down'), paused: say('paused'), 'cut off': say('cut off') }[outage];
 }
 
@@ -91,7 +98,7 @@ export function MachineShape({ machine, isBlamed, onToggle }: MachineProps): VNo
   const label = `${isDown ? say('Restart') : say('Crash')} ${id}`;
   const reach = reachOf(machine);
   const detail = radius >= RADIUS.detail ? machine.detail : undefined;
-  const caption = outage === undefined || outage === 'cut off' ? machine.caption : sayOutage(outage);
+  const caption = outage === undefined || outage === 'cut off' ? machine.caption : formatOutage(outage);
   const size = Math.min(19, Math.round(radius * 0.7), Math.floor((2 * radius - 4) / (id.length * 0.68)));
   const outline = (name: string, half: number, attributes?: object): VNode => (
     <rect
@@ -114,7 +121,7 @@ export function MachineShape({ machine, isBlamed, onToggle }: MachineProps): VNo
       <title>
         {onToggle
           ? label
-          : [id, outage && sayOutage(outage), machine.caption && say(machine.caption)]
+          : [id, outage && formatOutage(outage), machine.caption && say(machine.caption)]
               .filter(Boolean)
               .join(', ')}
       </title>
@@ -126,7 +133,7 @@ export function MachineShape({ machine, isBlamed, onToggle }: MachineProps): VNo
       </text>
       {detail !== undefined && (
         <text class="detail" y="14" font-size={radius < RADIUS.caption ? 10 : 12}>
-          {fittedLabel(say(detail), 2 * radius + 2, radius < RADIUS.caption ? 10 : 12)}
+          {truncateLabel(say(detail), 2 * radius + 2, radius < RADIUS.caption ? 10 : 12)}
         </text>
       )}
       {dots.slice(0, 7).map((isSet, i, all) => (
@@ -139,7 +146,7 @@ export function MachineShape({ machine, isBlamed, onToggle }: MachineProps): VNo
       ))}
       {caption !== undefined && radius >= RADIUS.caption && (
         <text class="caption" y={machine.isCaptionAbove === true ? -reach - 11 : reach + 21}>
-          {fitted(say(caption), 112, 13)}
+          {truncateToWidth(say(caption), 112, 13)}
         </text>
       )}
       {/* Screen readers would skip the texts if they were inside the button. */}
@@ -160,7 +167,7 @@ export function BoxShape({ id, x, y, width, height, title, tone = 'plain', isRou
       <rect x={x} y={y} width={width} height={height} rx={isRound === true ? width / 2 : 10} />
       {title !== undefined && (
         <text x={x + 9} y={y + 18}>
-          {fitted(say(title), width - 14)}
+          {truncateToWidth(say(title), width - 14)}
         </text>
       )}
     </g>
@@ -176,7 +183,7 @@ export function TokenShape({ token }: { readonly token: Token<string> }): VNode 
       <title>{say(title ?? text)}</title>
       <rect x={-width / 2} y="-11" width={width} height="22" rx="6" />
       <text y="4.2" style={{ '--fitting-size': `${room / widthOfText(say(text), 1)}px` }}>
-        {fittedToken(say(text), Math.max(room, 14))}
+        {truncateToken(say(text), Math.max(room, 14))}
         {sub !== undefined && <tspan dx="2">{sub}</tspan>}
       </text>
       {isLocked === true && (

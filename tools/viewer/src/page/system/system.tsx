@@ -7,8 +7,8 @@ import { firstStep } from '../first-step.ts';
 import type { Run } from '../run.ts';
 import { say } from '../words.ts';
 import { Diagram } from './diagram.tsx';
-import type { Flight } from './flights.tsx';
-import { Reel } from './reel.ts';
+import type { InFlightMessage } from './flights.tsx';
+import { FilmIndex } from './film-index.ts';
 import { Table } from './table.tsx';
 
 /**
@@ -28,7 +28,7 @@ export function System({
   const [opening] = useState(cursor);
   const failedAtMs = cursor === opening && failure?.mistake !== undefined ? failure.atMs : undefined;
   const atUs = failedAtMs === undefined ? cursor.atUs : Math.round(failedAtMs * 1000);
-  const still = useMemo(() => new Reel(film), [film]).at(atUs);
+  const still = useMemo(() => new FilmIndex(film), [film]).at(atUs);
   const time = formatTime(film.isSampled && failedAtMs === undefined ? still.atUs : atUs, 1_000);
   const { mistake, node } = failure ?? {};
   // A page opens at the step that decided the failure, which may come just before the verdict.
@@ -51,7 +51,7 @@ export function System({
   );
 }
 
-function flightsAt(run: Run, atUs: number): Flight[] {
+function flightsAt(run: Run, atUs: number): InFlightMessage[] {
   return run.messages
     .filter((message) => message.sentUs <= atUs && atUs <= message.endUs && !run.isOfLowerLayer(message))
     .map(({ from, to, method = '', sentUs, endUs, fate, isReply }, i) => ({

@@ -1,11 +1,11 @@
 import type { Row } from '@lockstep/simulator/picture';
 import type { ComponentChildren, VNode } from 'preact';
 import { say } from '../words.ts';
-import { piecesOf, type Still } from './reel.ts';
-import { classOf, sayOutage } from './shapes.tsx';
+import { piecesOf, type FilmFrame } from './film-index.ts';
+import { classOf, formatOutage } from './shapes.tsx';
 
 interface Props {
-  readonly still: Still;
+  readonly still: FilmFrame;
   /** Returns a row's buttons. `node` is set if the row belongs to a machine. */
   readonly buttonsOf?:
     | ((row: Row<string>, node: string | undefined, isDown: boolean) => ComponentChildren)
@@ -28,7 +28,7 @@ export function Table({ still, buttonsOf }: Props): VNode {
         const isDown = machine?.outage === 'down';
         const remarks = [
           note !== undefined && !isDown && say(note),
-          machine?.outage && sayOutage(machine.outage),
+          machine?.outage && formatOutage(machine.outage),
         ];
         const remark = remarks.filter(Boolean).join(', ');
         return (

@@ -3,8 +3,16 @@
  * request, which an election timer had sent.
  */
 import { firstOfEach } from '../../../trace/groups.ts';
-import { effectsOf, idOf, isJudgedCall, triggerOf, type Clue, type Found, type Story } from '../story.ts';
-import { factsOf, insideOf, messageOf, type Work } from '../../../trace/works.ts';
+import {
+  effectsOf,
+  idOf,
+  isJudgedCall,
+  triggerOf,
+  type Clue,
+  type EvidenceByWork,
+  type Story,
+} from '../story.ts';
+import { factsOf, stateChangesOf, messageOf, type WorkItem } from '../../../trace/work-items.ts';
 
 /** The maximum length of a chain of causes. */
 const MAX_CHAIN = 200;
@@ -19,7 +27,7 @@ const HALF_WEIGHT_DISTANCE = 4;
 const TEST_ACTIONS = new Set(['boot', 'control', 'crash', 'fault']);
 
 /** Traces each work item back through messages, timers and writes. More distant causes get less weight. */
-export function* causes(story: Story, found: Found): Iterable<Clue> {
+export function* causes(story: Story, found: EvidenceByWork): Iterable<Clue> {
   for (const moment of found.keys()) {
     const chain = chainTo(story, found, moment);
     // Always show the last message before the failure, even if it had no visible effect.
@@ -33,7 +41,7 @@ export function* causes(story: Story, found: Found): Iterable<Clue> {
 }
 
 /** Finds messages that arrived during a write. The node may have acted on them before the write finished. */
-export function* overlaps({ works }: Story, found: Found): Iterable<Clue> {
+export function* overlaps({ works }: Story, found: EvidenceByWork): Iterable<Clue> {
   for (const write of found.keys()) {
     if (write.opener.kind !== 'disk-done') continue;
     const start = works.causeOf(write)?.opener.sequence ?? Infinity;
@@ -57,7 +65,7 @@ export function* values({ tokens, works }: Story): Iterable<Clue> {
 }
 
 /** Finds the last role change of each server that did more than copy a log. */
-export function* roles({ works, scopes, isReplication }: Story, found: Found): Iterable<Clue> {
+export function* roles({ works, scopes, isReplication }: Story, found: EvidenceByWork): Iterable<Clue> {
   const actions = [...found.keys()].filter((work) => !isReplication(work));
   const actors = new Set(actions.flatMap((work) => [work.node, messageOf(work)?.from]));
   // Without a log, the server that took over matters even if it has done nothing since.
@@ -71,22 +79,22 @@ export function* roles({ works, scopes, isReplication }: Story, found: Found): I
   }
 }
 
-function changesRole({ changes }: Work): boolean {
+function changesRole({ changes }: WorkItem): boolean {
   for (const [, , , name, value, news] of changes) {
     if (name.endsWith('/role') && value !== null && news !== undefined) return true;
   }
   return false;
 }
 
-function isDelivery(work: Work): boolean {
+function isDelivery(work: WorkItem): boolean {
   return messageOf(work) !== undefined;
 }
 
 /** Returns the cause of a work item, the cause of that cause, and so on. */
-function chainTo(story: Story, found: Found, moment: Work): Work[] {
+function chainTo(story: Story, found: EvidenceByWork, moment: WorkItem): WorkItem[] {
   // A wrong output leads back through the lab's work to the input behind it.
   const followsLabWork = moment.events.some((event) => isJudgedCall(event, story.violation));
-  const chain: Work[] = [];
+  const chain: WorkItem[] = [];
   let work = moment;
   let effect = moment;
   // Stop where an operation starts. What the client did before that is unrelated.
@@ -100,7 +108,7 @@ function chainTo(story: Story, found: Found, moment: Work): Work[] {
   return chain;
 }
 
-function onlyStartsOperations(found: Found, work: Work): boolean {
+function onlyStartsOperations(found: EvidenceByWork, work: WorkItem): boolean {
   const notes = found.get(work)?.notes ?? [];
   return notes.length > 0 && notes.every((note) => idOf(note) === 'trace/calls');
 }
@@ -111,7 +119,12 @@ function onlyStartsOperations(found: Found, work: Work): boolean {
  *
  * @param effect the work item that `work` led to. It shows which data was sent.
  */
-function causeOf({ works }: Story, work: Work, effect: Work, followsLabWork: boolean): Work | undefined {
+function causeOf(
+  { works }: Story,
+  work: WorkItem,
+  effect: WorkItem,
+  followsLabWork: boolean,
+): WorkItem | undefined {
   const { kind, sequence, phrase } = work.opener;
   if (TEST_ACTIONS.has(kind)) return undefined;
   const isLabWork = phrase?.id === 'trace/worked';
@@ -119,19 +132,19 @@ function causeOf({ works }: Story, work: Work, effect: Work, followsLabWork: boo
   if (!isDelay) return works.causeOf(work);
 
   // A timer that changes the node's state, such as an election timeout, starts something new.
-  if (insideOf(work).length > 0) return undefined;
+  if (stateChangesOf(work).length > 0) return undefined;
   const sentData = new Set(factsOf(effect));
-  const hasData = (earlier: Work): boolean => factsOf(earlier).some((fact) => sentData.has(fact));
+  const hasData = (earlier: WorkItem): boolean => factsOf(earlier).some((fact) => sentData.has(fact));
   return works.lastOf(work.node, hasData, sequence);
 }
 
 /** Reports whether a work item changed nothing that is relevant to the failure. */
-function isMinor(story: Story, work: Work, isLastDelivery: boolean): boolean {
+function isMinor(story: Story, work: WorkItem, isLastDelivery: boolean): boolean {
   const { tokens, isReplication, phrases } = story;
   const effects = effectsOf(story, work);
   if (tokens.areUnique && !effects.some((text) => tokens.areIn(text))) return true;
   if (effects.length === 0) return !isLastDelivery;
   // Don't show followers storing the leader's entries. That is routine in a lab that runs on top of a log.
   const storesEntry = (text: string): boolean => idOf(phrases.of(text)) === 'trace/stores';
-  return isReplication(work) && insideOf(work).every(storesEntry);
+  return isReplication(work) && stateChangesOf(work).every(storesEntry);
 }

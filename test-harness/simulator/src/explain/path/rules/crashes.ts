@@ -1,13 +1,14 @@
 /* Rules for crashes and restarts. If a server votes twice in a term, the crash between its votes explains why. */
-import { effectsOf, type Clue, type Found, type Story } from '../story.ts';
-import type { Work } from '../../../trace/works.ts';
+import { effectsOf, type Clue, type EvidenceByWork, type Story } from '../story.ts';
+import type { WorkItem } from '../../../trace/work-items.ts';
 
 /** Finds the crashes and reboots that may have made a node forget what it did. */
-export function* crashes(story: Story, found: Found): Iterable<Clue> {
+export function* crashes(story: Story, found: EvidenceByWork): Iterable<Clue> {
   const { works } = story;
   // An action is a step that another rule has found, or its cause, such as the sending of the message that it handled.
   const stepsAndCauses = [...found.keys()].flatMap((work) => [work, works.causeOf(work) ?? work]);
-  const isBareRestart = (work: Work): boolean => isBootOrCrash(work) && effectsOf(story, work).length === 0;
+  const isBareRestart = (work: WorkItem): boolean =>
+    isBootOrCrash(work) && effectsOf(story, work).length === 0;
   const actions = stepsAndCauses.filter((work) => !isBareRestart(work));
   for (const crash of works.all) {
     if (crash.opener.kind !== 'crash') continue;
@@ -17,7 +18,12 @@ export function* crashes(story: Story, found: Found): Iterable<Clue> {
 }
 
 /** Returns a crash and the boot after it, if the crash follows one of the node's relevant `actions`. */
-function cluesOfCrash({ works }: Story, found: Found, crash: Work, actions: readonly Work[]): Clue[] {
+function cluesOfCrash(
+  { works }: Story,
+  found: EvidenceByWork,
+  crash: WorkItem,
+  actions: readonly WorkItem[],
+): Clue[] {
   const crashedAt = crash.opener.sequence;
   const sequences = actions.map(({ opener }) => opener.sequence);
   const hasActedBefore = sequences.some((sequence) => sequence < crashedAt);
@@ -55,9 +61,9 @@ export function lastRestart({ violation: { node, property }, works }: Story): Cl
  * Finds the restarts that a path would hide, latest first. Without them, a node would seem to be up all the time
  * between two of its steps, or to act while it's down.
  */
-export function hiddenRestarts({ works }: Story, path: readonly Work[]): Work[] {
+export function hiddenRestarts({ works }: Story, path: readonly WorkItem[]): WorkItem[] {
   const latestFirst = path.toSorted((a, b) => b.opener.sequence - a.opener.sequence);
-  const restarts: Work[] = [];
+  const restarts: WorkItem[] = [];
   for (const [i, step] of latestFirst.entries()) {
     if (isBootOrCrash(step)) continue;
     const previous = latestFirst.slice(i + 1).find(({ node }) => node === step.node);
@@ -68,6 +74,6 @@ export function hiddenRestarts({ works }: Story, path: readonly Work[]): Work[] 
   return restarts;
 }
 
-function isBootOrCrash({ opener }: Work): boolean {
+function isBootOrCrash({ opener }: WorkItem): boolean {
   return opener.kind === 'boot' || opener.kind === 'crash';
 }

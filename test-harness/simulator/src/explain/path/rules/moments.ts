@@ -2,7 +2,7 @@
 import type { Sentence } from '@lockstep/sentences';
 import { say } from '../../../trace/words.ts';
 import { measuredSince, type Clue, type Story } from '../story.ts';
-import { messageOf, type Work, type Works } from '../../../trace/works.ts';
+import { messageOf, type WorkItem, type WorkItems } from '../../../trace/work-items.ts';
 
 /** A note that an operation starts or returns, and how many of the violation's values that operation has. */
 interface OperationNote {
@@ -37,10 +37,10 @@ export function* moments(story: Story): Iterable<Clue> {
 }
 
 /** Finds the operations that start or return in these work items, and that have some of the violation's values. */
-function operationsIn(story: Story, mentioned: ReadonlySet<Work>): Map<Work, OperationNote[]> {
+function operationsIn(story: Story, mentioned: ReadonlySet<WorkItem>): Map<WorkItem, OperationNote[]> {
   const { values, states, works, phrases, violation } = story;
   const started = new Map<string, string>();
-  const notesByWork = new Map<Work, OperationNote[]>();
+  const notesByWork = new Map<WorkItem, OperationNote[]>();
   for (const [sequence, , node, name, value] of states) {
     if (!name.startsWith('operations/')) continue;
     // The state holds an operation's text while it runs, and null once it has ended.
@@ -89,12 +89,12 @@ export function* acknowledgements(story: Story): Iterable<Clue> {
 
 /** Finds the first message from `sender` to `receiver` that was sent and delivered within a period. */
 function firstDelivery(
-  works: Works,
+  works: WorkItems,
   sender: string,
   receiver: string,
   fromUs: number,
   toUs: number,
-): Work | undefined {
+): WorkItem | undefined {
   return works.ofNode(receiver).find((work) => {
     if (messageOf(work)?.from !== sender) return false;
     const sentUs = works.causeOf(work)?.opener.atUs ?? 0;
@@ -103,7 +103,7 @@ function firstDelivery(
 }
 
 /** Returns a node's last work item up to a time. At the instant of the violation, prefer the one that caused it. */
-function workAt({ violation, works }: Story, node: string, atUs: number): Work | undefined {
+function workAt({ violation, works }: Story, node: string, atUs: number): WorkItem | undefined {
   const detected = works.of(violation.parent);
   if (atUs === violation.atUs && detected?.node === node) return detected;
   return works.lastOf(node, ({ opener }) => opener.atUs <= atUs && opener !== violation);

@@ -9,7 +9,7 @@ import { broken } from './words.ts';
 const [RETRY_MS, GIVE_UP_MS] = [50, 10_000];
 /** MIT waits this long for the counters. For a call of `Submit`, it has only the limit of the whole test. */
 const STALL_MS = 31_000;
-const LOOK_MS = 10;
+const POLL_MS = 10;
 const LIVENESS = { kind: 'liveness' } as const;
 
 /** A call of `Submit`. It has a result once it has returned. */
@@ -96,7 +96,7 @@ export class Group {
     const expected = Math.max(...this.#tally.results);
     const { world, run } = this;
     const counterOf = (node: NodeId): number => this.#tally.replicas.get(node)?.counter ?? 0;
-    for (const untilMs = world.now + STALL_MS; ; await world.sleep(LOOK_MS)) {
+    for (const untilMs = world.now + STALL_MS; ; await world.sleep(POLL_MS)) {
       const node = servers.find((one) => counterOf(one) < expected);
       if (node === undefined) return;
       const values = { node, counter: counterOf(node), expected, seconds: STALL_MS / 1000 };

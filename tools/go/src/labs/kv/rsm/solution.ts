@@ -1,5 +1,5 @@
 import { declaredNames, ownTexts, packagesWith, usualFolders } from '../../../source/solution.ts';
-import type { Files, Solution, Workbench } from '../../../source/solution.ts';
+import type { Files, Solution, BaseWorkspace } from '../../../source/solution.ts';
 import { addPersister } from '../../raft/solution.ts';
 import { addTester, useOwnTypes } from '../tester.ts';
 
@@ -38,7 +38,7 @@ export function withCounter(store: Solution, rsm: Solution): Solution {
   };
 }
 
-function addCounter(bench: Workbench, folder: string): void {
+function addCounter(bench: BaseWorkspace, folder: string): void {
   const imports = {
     rsm: bench.placeOf(folder),
     rpc: useOwnTypes(bench, folder),

@@ -1,7 +1,7 @@
 /* Part A for MIT's `kvsrv`. Its tests keep the lab's ids, but have scripts with MIT's interface and faults. */
 import type original from '@lockstep/lab-kv';
 import type { Cluster } from '@lockstep/lab-kv/cluster';
-import type { KvSeen } from '@lockstep/lab-kv/seen';
+import type { KvObservation } from '@lockstep/lab-kv/seen';
 import type { FailedRun, Finding } from '@lockstep/test-harness/explain';
 import { labrpc } from '@lockstep/test-harness/faults';
 import { Lcg } from '@lockstep/test-harness/services';
@@ -42,7 +42,7 @@ const SCRIPTS = new Map<string, Script>([
 
 /** MIT limits the whole test. We limit only the time in which none returns, to at least this. */
 const STALL_MS = 60_000;
-const LOOK_MS = 20;
+const POLL_MS = 20;
 
 /** The state of the current run. A child executes one run at a time. */
 let run: SingleRun = freshRun();
@@ -70,7 +70,7 @@ export function singleTest(test: Test<Cluster>): Test<Cluster> | undefined {
 /** Returns the lab's hooks for a run of `kvsrv`. */
 export function singleLab(
   lab: KvLab,
-): Pick<KvLab, 'judges' | 'boot'> & { explain(failed: FailedRun<KvSeen>): Finding[] } {
+): Pick<KvLab, 'judges' | 'boot'> & { explain(failed: FailedRun<KvObservation>): Finding[] } {
   return {
     judges(world) {
       run = freshRun();
@@ -132,7 +132,7 @@ async function play(cluster: Cluster, script: Script, seed: number): Promise<voi
     const [before, withinMs] = [run.answers, timeLeft(world, STALL_MS)];
     await world.until(() => cluster.hasEnded(task) || errands.length > 0 || run.answers > before, {
       withinMs,
-      everyMs: LOOK_MS,
+      everyMs: POLL_MS,
       violation: () => stalled(clients, withinMs),
     });
     await errands.shift()?.();

@@ -2,25 +2,25 @@
  * Explains the failures of the single key/value server, and of the lock that is built on it. The usual stuck lock: the
  * Put in Acquire returns ErrMaybe although it took effect, and the clerk then waits for a lock that it holds itself.
  */
-import type { KvSeen } from '@lockstep/lab-kv/seen';
+import type { KvObservation } from '@lockstep/lab-kv/seen';
 import { describeCall, noteAt, StoreRun } from '@lockstep/test-harness/explain';
-import type { Evidence, FailedRun, Finding, Observed } from '@lockstep/test-harness/explain';
+import type { Evidence, FailedRun, Finding, ObservationFact } from '@lockstep/test-harness/explain';
 import { MAYBE } from '../clerks.ts';
 import { clerkName } from './clients.ts';
-import type { Answered } from './history.ts';
+import type { CallWithResult } from './history.ts';
 import { say } from './words.ts';
 
 /** How many steps or calls a report lists. It's enough for an acquire, a wrong release and another acquire. */
-const MOST_ROWS = 6;
+const MAX_ROWS = 6;
 
 /** An event of the lock, such as `acquired`, or the result of a clerk's Get or Put. */
-type Step = Observed<KvSeen & Partial<Answered>>;
+type Step = ObservationFact<KvObservation & Partial<CallWithResult>>;
 
 /** Lists the last steps of a lock that has two holders, or that is stuck. */
-export function explainLock(run: FailedRun<KvSeen>): Finding[] {
+export function explainLock(run: FailedRun<KvObservation>): Finding[] {
   const steps = run.facts.filter((fact): fact is Step => fact.kind === 'seen');
   const decisive = decisiveSteps(steps);
-  const shown = decisive.slice(-MOST_ROWS);
+  const shown = decisive.slice(-MAX_ROWS);
   // If the lock is stuck, the last result shows what the waiting clerks keep seeing.
   const isStuck = run.violation.kind === 'liveness';
   const lastPoll = isStuck ? steps.findLast(({ seen }) => seen.call !== undefined) : undefined;
@@ -77,7 +77,7 @@ function describeStep(step: Step): Evidence {
 }
 
 /** Lists the RPCs since the last write began, or one that overlaps with it. */
-export function explainResult(run: FailedRun<KvSeen>): Finding[] {
+export function explainResult(run: FailedRun<KvObservation>): Finding[] {
   const store = new StoreRun(run, [run.servers]);
   const writes = store.operations.filter(({ input }) => input.op !== 'get');
   const lastWriteMs = writes.at(-1)?.called.atMs ?? 0;
@@ -85,6 +85,6 @@ export function explainResult(run: FailedRun<KvSeen>): Finding[] {
     ({ returned }) => returned === undefined || returned.atMs > lastWriteMs,
   );
   const sinceMs = firstOverlapping?.called.atMs ?? 0;
-  const calls = store.calls.filter(({ atMs }) => atMs >= sinceMs).slice(-MOST_ROWS);
+  const calls = store.calls.filter(({ atMs }) => atMs >= sinceMs).slice(-MAX_ROWS);
   return [{ evidence: calls.map((at) => ({ at, sentence: describeCall(at) })) }];
 }

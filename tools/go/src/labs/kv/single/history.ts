@@ -1,4 +1,4 @@
-import type { KvSeen } from '@lockstep/lab-kv/seen';
+import type { KvObservation } from '@lockstep/lab-kv/seen';
 import { kv, type KvInput, type KvOutput, type Model } from '@lockstep/linearizability';
 import { linearizable, type HistoryEvent } from '@lockstep/test-harness/judges';
 import type { Judge } from '@lockstep/test-harness/suite';
@@ -7,7 +7,7 @@ import type { Call } from './clients.ts';
 import type { SingleRun } from './run.ts';
 
 /** What `Clients` adds to the observation of a result. */
-export interface Answered {
+export interface CallWithResult {
   readonly call: Call;
   readonly result: Result;
 }
@@ -26,12 +26,12 @@ const withOldValues: Model<string, KvInput, KvOutput> = {
 };
 
 /** Returns the judge of what `Append` returns. */
-export function oldValues(run: SingleRun): Judge<KvSeen> {
-  return linearizable(withOldValues, (seen: KvSeen): HistoryEvent<KvInput, KvOutput> | undefined => {
+export function oldValues(run: SingleRun): Judge<KvObservation> {
+  return linearizable(withOldValues, (seen: KvObservation): HistoryEvent<KvInput, KvOutput> | undefined => {
     if (run.year.hasVersions) return undefined;
     if (seen.kind === 'called') return { ...seen, kind: 'call', input: seen.input as KvInput };
     if (seen.kind !== 'returned') return undefined;
-    const { call, result } = seen as KvSeen & Answered;
+    const { call, result } = seen as KvObservation & CallWithResult;
     return { kind: 'return', id: seen.id, output: call.op === 'put' || result.Value };
   });
 }

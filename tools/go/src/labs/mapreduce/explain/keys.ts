@@ -6,13 +6,13 @@ import { observationsOf } from '@lockstep/test-harness/explain';
 import type { Finding } from '@lockstep/test-harness/explain';
 import { quoted, type WrongKey } from '../steps.ts';
 import { say } from '../words.ts';
-import { callBefore, deedRow, deedsOf, isFailure, type Deed, type Run } from './deeds.ts';
+import { callBefore, actionRow, actionsOf, isFailure, type ObservedAction, type Run } from './actions.ts';
 import { fileHistory, likeliestDamaged, readLeftover, readTwice } from './files.ts';
 
 /** A file into which a task wrote the key. */
 interface KeyFile {
   /** The call of Map or Reduce that came before the write. */
-  readonly task: Deed['seen'] | undefined;
+  readonly task: ObservedAction['seen'] | undefined;
   /** The file's name after the task's rename, if there was one. */
   readonly path: string;
 }
@@ -26,7 +26,7 @@ interface Miscount {
 /** What we know about a key that Reduce got wrong values for, or never got. */
 interface KeyTrail {
   readonly lead: WrongKey;
-  readonly reduce: Deed | undefined;
+  readonly reduce: ObservedAction | undefined;
   readonly miscount: Miscount | undefined;
   readonly files: readonly KeyFile[];
   /** The files of the maps that may be at fault. */
@@ -38,7 +38,7 @@ export function wrongMap(run: Run): Finding | undefined {
   const job = observationsOf(run, 'job').at(-1);
   const inputs = new Map(Object.entries(job?.seen.inputs ?? {}));
   const names = [...inputs.keys()];
-  const maps = deedsOf(run).filter(({ seen }) => seen.step === 'Map');
+  const maps = actionsOf(run).filter(({ seen }) => seen.step === 'Map');
   const wrong = maps.find(({ seen }) => seen.values?.[0] !== inputs.get(seen.subject ?? ''));
   if (wrong === undefined) {
     const unmapped = names.find((name) => !maps.some(({ seen }) => seen.subject === name));
@@ -48,19 +48,19 @@ export function wrongMap(run: Run): Finding | undefined {
   const size = inputs.get(name)?.length ?? 0;
   const values = { node: wrong.node, name: quoted(name), example: names[0] ?? '', size };
   const summary = say(inputs.has(name) ? 'wrong contents' : 'wrong name', values);
-  return { summary, evidence: [callBefore(run, wrong), deedRow(wrong)] };
+  return { summary, evidence: [callBefore(run, wrong), actionRow(wrong)] };
 }
 
 /** Finds the last call of Reduce for the key with other values than Map returned. */
-export function wrongReduce(run: Run, { key, group }: WrongKey): Deed | undefined {
+export function wrongReduce(run: Run, { key, group }: WrongKey): ObservedAction | undefined {
   const values = group.map(({ value }) => value);
   // Reduce may get its values in any order.
   const expected = values.toSorted().join();
   return reducesOf(run, key).findLast(({ seen }) => seen.values?.toSorted().join() !== expected);
 }
 
-function reducesOf(run: Run, key: string): Deed[] {
-  return deedsOf(run).filter(({ seen }) => seen.step === 'Reduce' && seen.subject === key);
+function reducesOf(run: Run, key: string): ObservedAction[] {
+  return actionsOf(run).filter(({ seen }) => seen.step === 'Reduce' && seen.subject === key);
 }
 
 /** Explains a wrong key, given that Map was called correctly for every input. */
@@ -83,7 +83,7 @@ export function explainKey(run: Run, lead: WrongKey): Finding[] {
 
 /** A worker that dies of a damaged file loses all of its task's keys, including those from other files. */
 function fatalFile(run: Run): Finding[] | undefined {
-  const deeds = deedsOf(run);
+  const deeds = actionsOf(run);
   const failure = deeds.find(isFailure);
   if (failure === undefined) return undefined;
   const lastDeed = deeds.findLast((deed) => deed.seen.pid === failure.seen.pid && deed !== failure);
@@ -93,7 +93,7 @@ function fatalFile(run: Run): Finding[] | undefined {
 
 /** We don't know the files' format, so we look for the key as a whole word. */
 function filesWithKey(run: Run, key: string): KeyFile[] {
-  const deeds = deedsOf(run);
+  const deeds = actionsOf(run);
   const word = new RegExp(`(?<![A-Za-z])${key}(?![A-Za-z])`);
   const files: KeyFile[] = [];
   // A buffer may end in the middle of the key, so we join what one task wrote to one file.
@@ -121,7 +121,7 @@ function explainResult(run: Run, lead: WrongKey, files: readonly KeyFile[]): Fin
 }
 
 /** The indexer's values name their inputs, so they show whose value is missing or repeated. */
-function findMiscount({ group }: WrongKey, reduce: Deed): Miscount | undefined {
+function findMiscount({ group }: WrongKey, reduce: ObservedAction): Miscount | undefined {
   const { values } = reduce.seen;
   if (values === undefined) return undefined;
   for (const { value, input } of group) {
@@ -152,8 +152,9 @@ function pathsOf(files: readonly KeyFile[]): string[] {
 }
 
 function hasReducePhaseBegun(run: Run, intermediatePath: string | undefined): boolean {
-  const isRead = ({ seen }: Deed): boolean => seen.isRead === true && seen.path === intermediatePath;
-  return deedsOf(run).some((deed) => deed.seen.step === 'Reduce' || isRead(deed));
+  const isRead = ({ seen }: ObservedAction): boolean =>
+    seen.isRead === true && seen.path === intermediatePath;
+  return actionsOf(run).some((deed) => deed.seen.step === 'Reduce' || isRead(deed));
 }
 
 /** If Reduce got too many values, it may have read the output of two attempts at one map. */
@@ -175,14 +176,14 @@ function describeValues(run: Run, { lead, reduce, miscount, files, mapFiles }: K
   const unwritten = isUnwritten && say('key not written', { key: values.key, name: values.name });
   if (reduce === undefined) return { summary: say('key not reduced', values), evidence: [unwritten] };
 
-  const evidence = [unwritten, callBefore(run, reduce), deedRow(reduce)];
+  const evidence = [unwritten, callBefore(run, reduce), actionRow(reduce)];
   if (miscount === undefined) return { summary: say('other values', values), evidence };
   return { summary: say(miscount.count === 0 ? 'value missing' : 'value repeated', values), evidence };
 }
 
 function countsOf(
   { key, group }: WrongKey,
-  reduce: Deed | undefined,
+  reduce: ObservedAction | undefined,
 ): { key: string; expected: number; count: number } {
   return { key: quoted(key), expected: group.length, count: reduce?.seen.values?.length ?? 0 };
 }

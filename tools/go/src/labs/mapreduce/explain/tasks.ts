@@ -3,29 +3,29 @@
  * coordinator never gives that task to another worker (MapReduce §3.3).
  */
 import { factsOf, quote, quoteBriefly } from '@lockstep/test-harness/explain';
-import type { Evidence, Finding, Sent } from '@lockstep/test-harness/explain';
+import type { Evidence, Finding, SentFact } from '@lockstep/test-harness/explain';
 import { quoted } from '../steps.ts';
 import { say } from '../words.ts';
-import { callBefore, callRow, deedRow, deedsOf, halfwayMs, lastCallBefore } from './deeds.ts';
-import { isFailure, isFault, isMapOrReduce, isSameWork, type Deed, type Run } from './deeds.ts';
+import { callBefore, callRow, actionRow, actionsOf, halfwayMs, lastCallBefore } from './actions.ts';
+import { isFailure, isFault, isMapOrReduce, isSameWork, type ObservedAction, type Run } from './actions.ts';
 
 /** Two replies count as equal if they begin with this many equal characters. */
 const REPLY_LENGTH = 400;
 
 /** A request for a task, and what the worker's machine did until its next request. */
 interface Assignment {
-  readonly call: Sent;
+  readonly call: SentFact;
   readonly reply: string;
-  readonly deeds: readonly Deed[];
+  readonly deeds: readonly ObservedAction[];
   /** Its first call of Map or Reduce. */
-  readonly work: Deed | undefined;
+  readonly work: ObservedAction | undefined;
   /** The worker is still running, and has never asked for another task. */
   readonly isKept: boolean;
 }
 
 /** Finds a fault that ended the last attempt at a task. */
 export function abandonedTask(run: Run): Finding | undefined {
-  const deeds = deedsOf(run);
+  const deeds = actionsOf(run);
   // A worker that fails by itself may have had the task.
   if (deeds.some(isFailure)) return undefined;
   for (const fault of deeds.filter(isFault)) {
@@ -34,7 +34,7 @@ export function abandonedTask(run: Run): Finding | undefined {
     const { step: name, subject = '' } = task.seen;
     return {
       summary: say('never redone', { node: fault.node, name, argument: quoted(subject) }),
-      evidence: [callBefore(run, task), deedRow(task), deedRow(fault)],
+      evidence: [callBefore(run, task), actionRow(task), actionRow(fault)],
       wrong: { title: 'task never redone', at: fault, blame: false },
     };
   }
@@ -42,7 +42,11 @@ export function abandonedTask(run: Run): Finding | undefined {
 }
 
 /** `task` is the last call of Map or Reduce that the worker made before the fault. */
-function endedLastAttempt(deeds: readonly Deed[], fault: Deed, task: Deed): boolean {
+function endedLastAttempt(
+  deeds: readonly ObservedAction[],
+  fault: ObservedAction,
+  task: ObservedAction,
+): boolean {
   // Before an RPC, and once it opens another file, a worker may be past the task.
   const nextStep = fault.seen.subject;
   if (nextStep === 'open' || nextStep === 'call') return false;
@@ -72,7 +76,7 @@ export function stuckTask(run: Run): Finding[] {
 
 /** Returns the answered requests for tasks, oldest first. */
 function assignmentsOf(run: Run): Assignment[] {
-  const deeds = deedsOf(run);
+  const deeds = actionsOf(run);
   const byMachine = Map.groupBy(taskRequests(run), ({ node }) => node);
   const assignments = [...byMachine].flatMap(([machine, requests]) => {
     const machineDeeds = deeds.filter(({ node }) => node === machine);
@@ -83,19 +87,22 @@ function assignmentsOf(run: Run): Assignment[] {
 }
 
 /** Methods can have any name. Unlike a ping or a report, a request for a task gets many different replies. */
-function taskRequests(run: Run): Sent[] {
-  const countReplies = (calls: readonly Sent[]): number => new Set(calls.map(replyOf)).size;
+function taskRequests(run: Run): SentFact[] {
+  const countReplies = (calls: readonly SentFact[]): number => new Set(calls.map(replyOf)).size;
   const byMethod = Map.groupBy(factsOf(run, 'sent'), ({ method }) => method);
   const [requests = []] = [...byMethod.values()].sort((a, b) => countReplies(b) - countReplies(a));
   return requests;
 }
 
-function replyOf({ reply }: Sent): string {
+function replyOf({ reply }: SentFact): string {
   return quote(reply?.value, REPLY_LENGTH);
 }
 
 /** Gives each of one machine's requests the deeds between it and the next. Returns the newest first. */
-function splitByRequest(machineDeeds: readonly Deed[], requests: readonly Sent[]): Assignment[] {
+function splitByRequest(
+  machineDeeds: readonly ObservedAction[],
+  requests: readonly SentFact[],
+): Assignment[] {
   const remaining = [...machineDeeds];
   return requests.toReversed().map((call) => {
     const lastBefore = remaining.findLastIndex(({ atMs }) => atMs <= call.atMs);
@@ -150,5 +157,5 @@ function describeStuckTask(last: Assignment, attempts: readonly Assignment[]): F
 }
 
 function describeAssignment({ call, deeds }: Assignment): Evidence[] {
-  return [callRow(call), ...deeds.slice(-2).map(deedRow)];
+  return [callRow(call), ...deeds.slice(-2).map(actionRow)];
 }

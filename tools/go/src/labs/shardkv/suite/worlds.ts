@@ -4,7 +4,7 @@ import { gidsOf, shardsOf } from '@lockstep/lab-reshard/config';
 import { CONFIGURATIONS, groupOf, upTo } from '@lockstep/lab-reshard/names';
 import { askDeposedLeader, cutOffLeader, healSoon, MOMENT_MS } from '@lockstep/lab-reshard/suite/faults';
 import { restartFromSnapshots, stayingKey, takeSnapshots } from '@lockstep/lab-reshard/suite/faults';
-import { withoutLeaders, writeBehindMove, type Scene } from '@lockstep/lab-reshard/suite/faults';
+import { withoutLeaders, writeBehindMove, type MoveContext } from '@lockstep/lab-reshard/suite/faults';
 import { Administrator } from '../administrator.ts';
 import { describeAdministration, type Administration } from '../client.ts';
 import { namedGroups, showConfig } from '../config.ts';
@@ -14,7 +14,7 @@ import { queryAll, setUp } from './configurations.ts';
 import type { GoTest } from './test.ts';
 
 /** Moves the shard while three clerks get no replies, and its new owner can't reach the old one. Both restart. */
-async function moveWithRetries(scene: Scene<Administrator>, from: number, to: number): Promise<void> {
+async function moveWithRetries(scene: MoveContext<Administrator>, from: number, to: number): Promise<void> {
   const { cluster, world, admin, load, shard, key } = scene;
   const sibling = cluster.keys(1)[shard] ?? '';
   const keys = [key, sibling, await stayingKey(scene, to)];
@@ -42,7 +42,11 @@ async function moveWithRetries(scene: Scene<Administrator>, from: number, to: nu
 }
 
 /** Delays a move's RPCs, and restarts both groups. Their next leaders' RPCs arrive only after the shard is back. */
-async function moveWithLateLeaders(scene: Scene<Administrator>, from: number, to: number): Promise<void> {
+async function moveWithLateLeaders(
+  scene: MoveContext<Administrator>,
+  from: number,
+  to: number,
+): Promise<void> {
   const { world, admin, load, shard, key } = scene;
   const { cluster } = admin;
   await takeSnapshots(scene);

@@ -1,7 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { label, wires } from '@lockstep/simulator/picture';
 import type { Chip, Painter, Piece, Point, Row, Scene } from '@lockstep/simulator/picture';
-import { boot, CLIENTS, isWriter, keyOf, script, shardsOf, type Answered } from '../system.ts';
+import { boot, CLIENTS, isWriter, keyOf, script, shardsOf, type AnsweredObservation } from '../system.ts';
 
 /** The figures cover a window that begins this long after the start or the latest fault, once things have settled. */
 const SETTLING_MS = 250;
@@ -9,7 +9,7 @@ const WINDOW_MS = 500;
 /** A client that has waited this long has no answer. */
 const SILENCE_MS = 400;
 
-interface Answer extends Answered {
+interface Answer extends AnsweredObservation {
   readonly node: NodeId;
   readonly atMs: number;
   readonly isStale: boolean;
@@ -46,7 +46,7 @@ function chipOf(answer: Answer | undefined, nowMs: number): Chip {
 }
 
 /** Draws the clients with their latest answers, above the shards. Its rows are the figures. */
-function picture(scene: Scene): Painter<Answered> {
+function picture(scene: Scene): Painter<AnsweredObservation> {
   const shards = shardsOf(scene.servers);
   const answers: Answer[] = [];
   const asked = new Map<NodeId, NodeId>();

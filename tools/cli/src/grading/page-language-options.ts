@@ -1,0 +1,10 @@
+import type { PageLocalizer } from '@lockstep/grader';
+import { inLanguage } from '../language/page-language.ts';
+import type { Io } from '../terminal/io.ts';
+
+/** Returns the language options for the grader's pages. Empty for English. */
+export function pageLanguageOptions(io: Io): { readonly speech?: PageLocalizer } {
+  const { page, say } = io;
+  if (page === undefined || say === undefined) return {};
+  return { speech: { tag: page.tag, say, sayRun: (view) => inLanguage(io, view) } };
+}
