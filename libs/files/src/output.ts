@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isInside, isSameFile, isStream, reach } from './place.ts';
@@ -36,7 +37,7 @@ function readingsOf(path: string): string[] {
 function checkFile(path: string, target: string, rules: OutputRules): void {
   const stats = reach(target);
   if (stats === undefined) return;
-  if (stats.isDirectory()) throw new RefusedOutput(`${path} is a folder. Name a file for the output.`);
+  if (stats.isDirectory()) throw new RefusedOutput(msg`${path} is a folder. Name a file for the output.`);
   const inputs = inputsOf(rules);
   // One terminal can be both the input and the output.
   if (stats.isFile() && inputs.some((input) => isSameFile(input, target))) throw ownInput(path);
@@ -44,19 +45,19 @@ function checkFile(path: string, target: string, rules: OutputRules): void {
   if (isEmpty || isStream(target) || (stats.isFile() && isOurs(target, rules))) return;
   const folder = inputs.find((input) => isInside(target, input));
   if (folder !== undefined)
-    throw new RefusedOutput(`${path} is part of the input ${folder}. Choose another path for the output.`);
+    throw new RefusedOutput(msg`${path} is part of the input ${folder}. Choose another path for the output.`);
   if (rules.force !== true) throw foreign(path);
 }
 
 function checkFolder(path: string, target: string, rules: OutputRules): void {
   const stats = reach(target);
   if (stats === undefined) return;
-  if (!stats.isDirectory()) throw new RefusedOutput(`${path} is a file. Name a folder for the output.`);
+  if (!stats.isDirectory()) throw new RefusedOutput(msg`${path} is a file. Name a folder for the output.`);
   const inputs = inputsOf(rules);
   if (inputs.some((input) => isSameFile(input, target))) throw ownInput(path);
   const held = inputs.find((input) => isInside(input, target));
   if (held !== undefined)
-    throw new RefusedOutput(`${path} contains the input ${held}. Choose another path for the output.`);
+    throw new RefusedOutput(msg`${path} contains the input ${held}. Choose another path for the output.`);
   if (rules.force === true || readdirSync(target).every(isTemporaryName) || isOurs(target, rules)) return;
   throw foreign(path);
 }
@@ -74,11 +75,12 @@ function isOurs(path: string, rules: OutputRules): boolean {
 }
 
 function ownInput(path: string): RefusedOutput {
-  return new RefusedOutput(`${path} is an input of this command. Choose another path for the output.`);
+  return new RefusedOutput(msg`${path} is an input of this command. Choose another path for the output.`);
 }
 
 function foreign(path: string): RefusedOutput {
   return new RefusedOutput(
-    `${path} exists, and isn't an earlier output of this command. Choose another path, or write over it with --force.`,
+    msg`${path} exists, and isn't an earlier output of this command. Choose another path, or write over it
+        with --force.`,
   );
 }

@@ -3,6 +3,17 @@
  *
  * @packageDocumentation
  */
+export {
+  COUNT_ID,
+  joinTexts,
+  LIST_ID,
+  MessageError,
+  msg,
+  pluralize,
+  templateOf,
+  textOfError,
+} from './messages.ts';
+export type { Text } from './messages.ts';
 export { fill, Sentence, sentences, withPhrase } from './sentences.ts';
 export type { Phrase, Say, Sentences, Translation, Value, ValuesFor, Words } from './sentences.ts';
 export { inVocabulary, reword } from './vocabulary.ts';

@@ -30,7 +30,8 @@ const TEST_LISTS = [PART_INDEX, '^labs/[^/]+/lab\\.ts$', '^labs/consensus/src/in
 
 /** For each package folder: the packages it may import, and the extra ones its tests may import. */
 const LAYERS = [
-  { from: 'libs/(?:api|sentences|files)', to: [], inTests: [] },
+  { from: 'libs/(?:api|sentences)', to: [], inTests: [] },
+  { from: 'libs/files', to: ['libs/sentences'], inTests: [] },
   { from: 'libs/linearizability', to: ['libs/api', 'libs/sentences'], inTests: [] },
   { from: 'libs/host', to: ['libs/api'], inTests: [HARNESS] },
   { from: 'libs/(?:kv|shardkv)', to: ['libs/api', 'libs/rsm'], inTests: [HARNESS] },

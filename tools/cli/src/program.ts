@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { displayWidth, wrap } from '@lockstep/test-harness/text';
 import { Command, Help, InvalidArgumentError, Option } from 'commander';
 import manifest from '../../../package.json' with { type: 'json' };
@@ -89,7 +90,7 @@ export function makeProgram(io: Io, settle: Settle, lacks = lackingCommands()): 
     .hook('preSubcommand', (_, command) => {
       if (lacks.includes(command.name()))
         throw new UsageError(
-          `Your course's package has no "${command.name()}", because it needs our solutions.`,
+          msg`Your course's package has no "${command.name()}", because it needs our solutions.`,
         );
     })
     .configureHelp(helpIn(say, lacks))
@@ -119,7 +120,7 @@ function languageOption(): Option {
   return new Option('--lang <tag>', title).choices(LANGUAGES).argParser((tag): Language => {
     const language = languageNamed(tag);
     if (language === undefined)
-      throw new InvalidArgumentError(`Allowed choices are ${LANGUAGES.join(', ')}.`);
+      throw new InvalidArgumentError(msg`Allowed choices are ${LANGUAGES.join(', ')}.`);
     return language;
   });
 }
@@ -155,5 +156,5 @@ function helpIn(say: (text: string) => string, lacks: readonly string[]): Partia
 function translateNotes(notes: string, say: (text: string) => string): string {
   const [, choices, value] = /^ \((?:choices: (.*?))?(?:, )?(?:default: (.*))?\)$/.exec(notes) ?? [];
   if (choices === undefined) return value === undefined ? notes : say(` (default: ${value})`);
-  return say(value === undefined ? ` (choices: ${choices})` : ` (choices: ${choices}, default: ${value})`);
+  return say(value === undefined ? ` (choices: ${choices})` : msg` (choices: ${choices}, default: ${value})`);
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { firstError, messageOf, SizeLimitError, RefusedOutput } from '@lockstep/files';
 import { visibleText } from '@lockstep/test-harness/text';
 import { CommanderError } from 'commander';
@@ -25,7 +26,7 @@ export async function run(args: readonly string[], given: Io): Promise<number> {
     const [reason = ''] = message.split('\n');
     io.err(
       io.errColors.yellow(
-        visibleText(localize(io, `The lab ${id} was left out, because it can't be loaded: ${reason}`)),
+        visibleText(localize(io, msg`The lab ${id} was left out, because it can't be loaded: ${reason}`)),
       ),
     );
   }
@@ -49,7 +50,7 @@ async function runProgram(args: readonly string[], io: Io): Promise<number> {
     const error = firstError(thrown);
     const failed = statusFor(unusablePath(error, args) ?? error, io);
     const hint = failed === EXIT.usage ? listHint(args) : undefined;
-    if (hint !== undefined) io.err(localize(io, `To name several, use commas without spaces: ${hint}`));
+    if (hint !== undefined) io.err(localize(io, msg`To name several, use commas without spaces: ${hint}`));
     return failed;
   }
 }
@@ -57,8 +58,8 @@ async function runProgram(args: readonly string[], io: Io): Promise<number> {
 /** Sets the language before the arguments are parsed, so that help and usage errors are translated too. */
 async function withLanguage(io: Io, language: Language): Promise<Io> {
   if (language === 'en') return io;
-  const { localizerFor: speech } = await import('./language/translate.ts');
-  return { ...io, ...speech(language) };
+  const { localizerFor } = await import('./language/translate.ts');
+  return { ...io, ...localizerFor(language) };
 }
 
 /** If the system refuses a path that the user named, that isn't an internal error. */
@@ -68,7 +69,7 @@ function unusablePath(error: unknown, args: readonly string[]): UsageError | und
   if (path === undefined || !['EACCES', 'EPERM', 'EROFS', 'ENOTDIR'].includes(code)) return undefined;
   const values = args.map((arg) => arg.replace(/^--[\w-]+=/, ''));
   const named = values.find((value) => (resolve(path) + sep).startsWith(resolve(value) + sep));
-  return named === undefined ? undefined : new UsageError(`Can't access ${named}: ${error.message}`);
+  return named === undefined ? undefined : new UsageError(msg`Can't access ${named}: ${error.message}`);
 }
 
 function statusFor(error: unknown, io: Io): number {
@@ -81,9 +82,10 @@ function statusFor(error: unknown, io: Io): number {
   if (error instanceof SizeLimitError || error instanceof RefusedOutput)
     return statusFor(new UsageError(error.message), io);
   if (error instanceof UsageError) {
-    const [first = '', ...rest] = error instanceof UsageErrors ? error.lines : [error.message];
-    io.err(fitted(io, `lockstep: ${localize(io, first)}`));
-    for (const line of rest) io.err(fitted(io, localize(io, line)));
+    const texts = error instanceof UsageErrors ? error.lines : [error.text];
+    const [first = '', ...rest] = texts.map((text) => visibleText(localize(io, text)));
+    io.err(fitted(io, `lockstep: ${first}`));
+    for (const line of rest) io.err(fitted(io, line));
     return EXIT.usage;
   }
   const [message, details] = describeFault(error);
@@ -91,7 +93,7 @@ function statusFor(error: unknown, io: Io): number {
   const [lab] = brokenLabs.entries().find(([, cause]) => cause === error) ?? [];
   if (lab !== undefined && file !== undefined) {
     // The lab may be the teacher's own, so don't ask for a report. `run` prints the mistake.
-    io.err(`lockstep: ${localize(io, `Fix the lab ${lab} first. The details are in ${file}.`)}`);
+    io.err(`lockstep: ${localize(io, msg`Fix the lab ${lab} first. The details are in ${file}.`)}`);
     return EXIT.fault;
   }
   const where = file === undefined ? '' : ` The details are in ${file}; please report them.`;

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { randomUUID } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
@@ -130,9 +131,8 @@ async function enroll(
     // An injected lying disk must reach the code under test, and not be replaced as an old copy.
     ...(parent.faults === undefined ? { copies } : {}),
     shutOut: (by) => {
-      const reason =
-        `${by} knows another disk of ${id}, so one of them runs on an old folder. Move the old one away, so that ` +
-        `its server can rejoin without it. This server uses ${folder}.`;
+      const reason = msg`${by} knows another disk of ${id}, so one of them runs on an old folder. Move the old one away,
+            so that its server can rejoin without it. This server uses ${folder}.`;
       if (isSpread) parent.send({ kind: 'refused', reason });
       else parent.diskFailed(new Error(reason));
     },
@@ -316,7 +316,7 @@ async function listen(frontEnd: FrontEnd, { host, port }: ClientAddress): Promis
     const { code, message } = error as NodeJS.ErrnoException;
     const why = code === 'EADDRINUSE' ? 'another process is listening on it, perhaps Redis' : message;
     throw new ClusterRefused(
-      `Port ${port} on ${host} can't be used: ${why}. Choose another one with --port.`,
+      msg`Port ${port} on ${host} can't be used: ${why}. Choose another one with --port.`,
     );
   }
 }

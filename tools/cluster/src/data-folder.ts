@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -79,8 +80,8 @@ export class DataFolder {
       const parts = await findParts(path);
       if (parts.last === undefined && mayBootstrap(path) && !existsSync(join(path, MANIFEST)))
         throw new ClusterRefused(
-          `${folder} has no backup yet, because "restore" or "standby" didn't finish there. Run that command ` +
-            'again. For an empty cluster, choose another folder with --data.',
+          msg`${folder} has no backup yet, because "restore" or "standby" didn't finish there. Run that
+              command again. For an empty cluster, choose another folder with --data.`,
         );
       const changed = (await readMembership(path)) ?? parts.last?.membership;
       // After a change of groups, both the original command and the current number are right.
@@ -147,8 +148,8 @@ async function checkManifest(
   const { backups: needed = 0 } = found;
   if (backups < needed)
     throw new ClusterRefused(
-      `${folder} lacks a restored-….backup file that holds part of its data. Put the file back, or restore a ` +
-        'backup into a new folder.',
+      msg`${folder} lacks a restored-….backup file that holds part of its data. Put the file back, or restore
+          a backup into a new folder.`,
     );
   if (isGuess || isDeepStrictEqual(stored, wanted)) return;
   writeWhole(file, `${JSON.stringify(wanted, null, 2)}\n`);

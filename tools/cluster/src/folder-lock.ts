@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -33,7 +34,8 @@ export async function lockFolder(folder: string): Promise<DirectoryLock> {
   const foreign = (await isNewFolder(folder)) ? await findForeign(folder) : undefined;
   if (foreign !== undefined)
     throw new ClusterRefused(
-      `A store needs a folder of its own, and ${folder} contains ${foreign}. Choose another folder with --data.`,
+      msg`A store needs a folder of its own, and ${folder} contains ${foreign}. Choose another folder with
+          --data.`,
     );
   const lock = await takeLock(folder);
   try {

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { join } from 'node:path';
 import type { NodeId } from '@lockstep/api';
 import { Supervisor, type ProcessExit, type SupervisorOptions } from '@lockstep/host';
@@ -157,7 +158,7 @@ export async function runCluster(options: RunClusterOptions): Promise<ClusterOut
     throw new ClusterRefused(`--max-size must be between 1MiB and ${HIGHEST_MAX_BYTES / MIB}MiB.`);
   if (listenAt.password === undefined && !isLoopback(listenAt.host))
     throw new ClusterRefused(
-      `Other machines can connect to ${listenAt.host}, so clients need a password: pass --password-file.`,
+      msg`Other machines can connect to ${listenAt.host}, so clients need a password: pass --password-file.`,
     );
   if (machines !== undefined) {
     if (system === 'dynamo') throw new ClusterRefused('dynamo runs on one machine only.');

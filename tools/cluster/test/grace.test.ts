@@ -43,8 +43,8 @@ test('an empty group waits for its leader while large shards arrive', () => {
 
 test.each([
   [100, 17_000, 'answered'],
-  [100, 19_000, 'Unanswered'],
-  [0, 11_000, 'Unanswered'],
+  [100, 19_000, 'RequestTimeoutError'],
+  [0, 11_000, 'RequestTimeoutError'],
 ])(
   'if all servers of a store with %i MiB pause for %i ms, a request is %s',
   async (mib, pauseMs, expected) => {

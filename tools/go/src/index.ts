@@ -4,6 +4,7 @@
  *
  * @packageDocumentation
  */
+import { msg } from '@lockstep/sentences';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { Language } from '@lockstep/test-harness/runner';
 import { adviceFor } from './advice.ts';
@@ -68,7 +69,7 @@ export const go: Language = {
   adviceFor,
   seesSituations: (test, { edition: year }) => !('hidesSituations' in ruleOf(test, year)),
   describe: ({ edition: year, compiler }) => [
-    `Found Go code with MIT's interface of ${year}. Compiling it with ${compiler}.`,
+    msg`Found Go code with MIT's interface of ${year}. Compiling it with ${compiler}.`,
   ],
   warnings: ({ files }, lab) =>
     lab && LABS.get(lab.id)?.isSelfContained === true ? [] : describeChanges(files),

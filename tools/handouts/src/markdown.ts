@@ -1,4 +1,5 @@
 /* Splits a handout into marked's tokens. Marked recurses for each level, and is quadratic in a paragraph's length. */
+import { msg } from '@lockstep/sentences';
 import { SizeLimitError } from '@lockstep/files';
 import { Lexer, type Marked, type Token, type TokensList } from 'marked';
 
@@ -26,7 +27,9 @@ class LimitedLexer extends Lexer {
   #nested<T>(lex: () => T): T {
     const { depth } = MARKDOWN_LIMITS;
     if (this.#depth > depth)
-      throw new SizeLimitError(`Markdown is nested more than ${depth} levels deep, the limit for a handout.`);
+      throw new SizeLimitError(
+        msg`Markdown is nested more than ${depth} levels deep, the limit for a handout.`,
+      );
     this.#depth += 1;
     const tokens = lex();
     this.#depth -= 1;
@@ -39,6 +42,6 @@ export function tokensOf(markdown: string, marked: Marked): Token[] {
   const { paragraphCharacters: limit } = MARKDOWN_LIMITS;
   const paragraphs = markdown.replace(PICTURE, '').split(/\n[ \t\r]*\n/);
   if (paragraphs.some(({ length }) => length > limit))
-    throw new SizeLimitError(`A paragraph has more than ${limit} characters, the limit for a handout.`);
+    throw new SizeLimitError(msg`A paragraph has more than ${limit} characters, the limit for a handout.`);
   return new LimitedLexer(marked.defaults).lex(markdown);
 }

@@ -3,6 +3,7 @@
  * change. Between two runs they don't, because copying or restoring a file changes some times and preserves others.
  * So the output folder also records a digest of each input.
  */
+import { msg } from '@lockstep/sentences';
 import { statSync } from 'node:fs';
 import { FileError, type FileStore } from '@lockstep/api';
 import type { InputFile } from './job-spec.ts';
@@ -15,7 +16,7 @@ export function hasChanged({ path, bytes, mtimeMs, ctimeMs }: InputFile): boolea
 
 /** Returns the reason why a job fails because of this input. */
 export function describeChange({ name }: InputFile): string {
-  return `the input ${name} changed while the job ran`;
+  return msg`the input ${name} changed while the job ran`;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { DEFAULT_SPLIT_BYTES } from '@lockstep/api';
 import { JobRefusedError } from './job-spec.ts';
 
@@ -10,10 +11,10 @@ export const MR_LIMITS = {
 } as const;
 
 const ADVICE: Readonly<Record<keyof typeof MR_LIMITS, (limit: number) => string>> = {
-  mapTasks: (limit) => `A job can have at most ${limit} map tasks. Use a larger --split, or fewer files.`,
-  reduceTasks: (limit) => `--reduce can be at most ${limit}.`,
-  workers: (limit) => `--workers can be at most ${limit}.`,
-  words: (limit) => `--words can be at most ${limit}.`,
+  mapTasks: (limit) => msg`A job can have at most ${limit} map tasks. Use a larger --split, or fewer files.`,
+  reduceTasks: (limit) => msg`--reduce can be at most ${limit}.`,
+  workers: (limit) => msg`--workers can be at most ${limit}.`,
+  words: (limit) => msg`--words can be at most ${limit}.`,
 };
 
 /** Returns the number of map tasks for a file of this size. */

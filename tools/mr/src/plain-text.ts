@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
@@ -69,7 +70,7 @@ function unreadable(name: string, error: unknown): JobRefusedError {
 function undecodable(name: string, error: UnreadableText): JobRefusedError {
   const message = error.describe(name, '--encoding');
   if (error.problem === 'ambiguous') return new JobRefusedError(message);
-  return new JobRefusedError(`${message} To accept a few damaged characters, pass --replace-invalid.`);
+  return new JobRefusedError(msg`${message} To accept a few damaged characters, pass --replace-invalid.`);
 }
 
 /** Returns the file's own path if it isn't compressed. Otherwise unpacks it to `place`. */

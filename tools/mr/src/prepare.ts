@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { createHash } from 'node:crypto';
 import { existsSync, readSync, statSync } from 'node:fs';
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
@@ -34,7 +35,7 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
   if (file === undefined) {
     const names = Object.keys(SHIPPED_APPS).join(', ');
     throw new JobRefusedError(
-      `There is no file ${nameOrFile}, and no application with that name: choose from ${names}.`,
+      msg`There is no file ${nameOrFile}, and no application with that name: choose from ${names}.`,
     );
   }
   try {
@@ -119,7 +120,7 @@ async function describe(name: string): Promise<InputFile | 'folder'> {
   } catch (error) {
     if (error instanceof JobRefusedError) throw error;
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
-      throw new JobRefusedError(`There is no input ${name}.`);
+      throw new JobRefusedError(msg`There is no input ${name}.`);
     throw new JobRefusedError(`The input ${name} can't be read: ${messageOf(error)}.`);
   }
 }
@@ -146,7 +147,7 @@ async function filesIn(
   // These outputs may be the data, or just an earlier result for the same data. A guess would give wrong counts.
   if (isNested && names.includes(CONTROL))
     throw new JobRefusedError(
-      `${folder} holds another job's outputs. Move it out of the input folder, or list the inputs one by one.`,
+      msg`${folder} holds another job's outputs. Move it out of the input folder, or list the inputs one by one.`,
     );
   await refuseUnfinished(folder);
   const isOfHadoop = names.some((name) => HADOOP_OUTPUT.test(name));

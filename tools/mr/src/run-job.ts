@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { resolve } from 'node:path';
 import type { JobProgress } from '@lockstep/api';
 import { checkOutputFolder } from '@lockstep/files';
@@ -151,7 +152,7 @@ function standardName(encoding: string): string {
   const name = encodingNamed(encoding);
   if (name !== undefined) return name;
   throw new JobRefusedError(
-    `There is no encoding ${encoding}. Use a name such as windows-1252, gbk or shift_jis.`,
+    msg`There is no encoding ${encoding}. Use a name such as windows-1252, gbk or shift_jis.`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UNFINISHED_TEXT } from './generate.ts';
@@ -18,11 +19,11 @@ export function isPartName(name: string): boolean {
 export async function refuseUnfinished(folder: string): Promise<void> {
   const names = await readdir(folder);
   if (names.includes(UNFINISHED_TEXT))
-    throw new JobRefusedError(`"mr input" didn't finish writing ${folder}. Run that command again.`);
+    throw new JobRefusedError(msg`"mr input" didn't finish writing ${folder}. Run that command again.`);
   if (!names.includes(CONTROL)) return;
   const outputs = new Set(names.flatMap((name) => OUTPUT.exec(name) ?? []));
   // A job records itself before it writes any output.
   const expected = (await readReduceTasks(join(folder, CONTROL))) ?? 1;
   if (outputs.size < expected)
-    throw new JobRefusedError(`The job in ${folder} is unfinished. Run its command again to finish it.`);
+    throw new JobRefusedError(msg`The job in ${folder} is unfinished. Run its command again to finish it.`);
 }

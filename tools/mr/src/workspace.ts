@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -76,7 +77,7 @@ export class Workspace {
     const names = await namesIn(out);
     // A job records itself before it writes anything else.
     if (names.some((name) => name !== CONTROL) && (await readManifest(control)) === undefined)
-      throw new JobRefusedError(`${out} is not empty and doesn't belong to a job: choose another --out.`);
+      throw new JobRefusedError(msg`${out} is not empty and doesn't belong to a job: choose another --out.`);
     const lock = await lockFor(control, out);
     try {
       const stored = await readManifest(control);
@@ -120,8 +121,8 @@ export class Workspace {
     const taken = names.find((name) => existsSync(join(to, name)));
     if (taken !== undefined)
       throw new JobRefusedError(
-        `The job didn't write ${join(this.#out, taken)}, but needs that name. ` +
-          'Move the file, and run the command again.',
+        msg`The job didn't write ${join(this.#out, taken)}, but needs that name. Move the file, and run the
+            command again.`,
       );
     for (const name of names) await rename(join(from, name), join(to, name));
   }
@@ -211,15 +212,15 @@ export class Workspace {
 function anotherJob(out: string, names: readonly string[], input: string | undefined): JobRefusedError {
   if (input !== undefined)
     return new JobRefusedError(
-      `${out} belongs to another job, because the input ${input} was changed, added or removed: ` +
-        'remove the folder to start over, or choose another --out.',
+      msg`${out} belongs to another job, because the input ${input} was changed, added or removed: remove the
+          folder to start over, or choose another --out.`,
     );
   return new JobRefusedError(
     names.some((name) => COMMITTED.test(name))
-      ? `${out} holds the outputs of another job (application, options, inputs, --reduce or --split differ): ` +
-          'remove it, or choose another --out.'
-      : `${out} holds an unfinished job with another application, options, inputs, --reduce or --split: ` +
-          'remove it to start over, or choose another --out.',
+      ? msg`${out} holds the outputs of another job (application, options, inputs, --reduce or --split differ):
+          remove it, or choose another --out.`
+      : msg`${out} holds an unfinished job with another application, options, inputs, --reduce or --split:
+          remove it to start over, or choose another --out.`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   changedStatements,
   ChildKeeper,
@@ -81,7 +82,7 @@ export async function testMutants(
   options: MutationTestOptions,
 ): Promise<Outcome[]> {
   const built = await options.sources.bundleWith('unchanged', new Map());
-  if (!built.ok) throw new UnusableSuiteError(`the unchanged code can't be bundled: ${built.message}`);
+  if (!built.ok) throw new UnusableSuiteError(msg`the unchanged code can't be bundled: ${built.message}`);
   await using hunting = new Hunt(options, built.bundle);
   return await hunting.run(mutants);
 }
@@ -134,7 +135,7 @@ class Hunt {
         const failure = killerOf(rows ?? []);
         if (failure === undefined) return rows?.map((row) => baselineRun(row, tests));
         const { seed = '', message } = failure;
-        throw new UnusableSuiteError(`the unchanged code fails ${test} with seed ${seed}: ${message}`, {
+        throw new UnusableSuiteError(msg`the unchanged code fails ${test} with seed ${seed}: ${message}`, {
           cause: failure,
         });
       });

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { Redis } from 'ioredis';
 import { messageOf } from '@lockstep/files';
 
@@ -31,7 +32,7 @@ export function refusalOf(error: unknown, url: string): QueueProblem | undefined
   const [, reason] = REFUSALS.find(([code]) => code.test(error.message)) ?? [];
   if (reason === undefined) return undefined;
   return new QueueProblem(
-    `The Redis at ${addressOf(url)} cannot be used: ${reason}, and run the command again.`,
+    msg`The Redis at ${addressOf(url)} cannot be used: ${reason}, and run the command again.`,
     { cause: error },
   );
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   allWithShortNames,
   describeFailure,
@@ -120,7 +121,7 @@ export function viewOf(recorded: RecordedRun, facts: ViewFacts, failure?: ShownF
       ...(trace.at(-1)?.phrase?.id === 'trace/test cut short'
         ? ["The test stopped early, because it can't go on without a node that you crashed."]
         : []),
-      ...(first > 1 ? [`The first ${first - 1} events of this run were dropped.`] : []),
+      ...(first > 1 ? [msg`The first ${first - 1} events of this run were dropped.`] : []),
     ],
   };
 }

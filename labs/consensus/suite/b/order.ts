@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { NodeId } from '@lockstep/api';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
@@ -13,8 +14,8 @@ function losingRequestsOf(node: NodeId): NetworkModel {
   const { request, ...rest } = reliable();
   return {
     ...rest,
-    name: `requests of ${node} get lost`,
-    effects: [`all requests from ${node} are lost`],
+    name: msg`requests of ${node} get lost`,
+    effects: [msg`all requests from ${node} are lost`],
     request(fate, draw) {
       request(fate, draw);
       if (draw.from === node) fate.lost = true;
@@ -27,8 +28,8 @@ function losingRepliesTo(node: NodeId): NetworkModel {
   const { reply, ...rest } = reliable();
   return {
     ...rest,
-    name: `replies to ${node} get lost`,
-    effects: [`all replies to ${node} are lost`],
+    name: msg`replies to ${node} get lost`,
+    effects: [msg`all replies to ${node} are lost`],
     reply(fate, draw) {
       reply(fate, draw);
       if (draw.to === node) fate.lost = true;

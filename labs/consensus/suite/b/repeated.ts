@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import { LEADER_MS } from '@lockstep/lab-raft/limits';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
@@ -14,8 +15,8 @@ function twice(): NetworkModel {
   const { request, ...rest } = reliable();
   return {
     ...rest,
-    name: `requests come again after ${AGAIN_MS} ms`,
-    effects: [`every request arrives again ${AGAIN_MS} ms later`],
+    name: msg`requests come again after ${AGAIN_MS} ms`,
+    effects: [msg`every request arrives again ${AGAIN_MS} ms later`],
     request(fate, draw) {
       request(fate, draw);
       fate.copies.push(fate.delayUs + AGAIN_MS * 1000);

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { NodeId } from '@lockstep/api';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
@@ -61,7 +62,7 @@ function delayingVotes(candidate: NodeId, promptReplies: number, onDelay: () => 
   return {
     ...prompt,
     name: `requests to ${candidate} get lost, and replies to it are late`,
-    effects: [`requests to ${candidate} are lost, and replies to it take up to ${LATE_MS} ms`],
+    effects: [msg`requests to ${candidate} are lost, and replies to it take up to ${LATE_MS} ms`],
     request(fate, draw) {
       prompt.request(fate, draw);
       if (draw.to === candidate) fate.lost = true;

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { NodeId } from '@lockstep/api';
 import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
@@ -36,8 +37,8 @@ export function lateReplies(ms: number, { by, to }: Late): NetworkModel {
   const prompt = reliable();
   return {
     ...prompt,
-    name: `replies of ${by ?? 'all'} to ${to ?? 'all'} after ${ms} ms`,
-    effects: [`replies from ${by ?? ANY} to ${to ?? ANY} are delayed by ${ms} ms`],
+    name: msg`replies of ${by ?? 'all'} to ${to ?? 'all'} after ${ms} ms`,
+    effects: [msg`replies from ${by ?? ANY} to ${to ?? ANY} are delayed by ${ms} ms`],
     reply(fate, draw) {
       prompt.reply(fate, draw);
       const isLate = (by === undefined || draw.from === by) && (to === undefined || draw.to === to);
@@ -51,8 +52,8 @@ export function echoing(node: NodeId, afterMs: number): NetworkModel {
   const prompt = reliable();
   return {
     ...prompt,
-    name: `requests to ${node} come again after ${afterMs} ms`,
-    effects: [`every request to ${node} arrives again ${afterMs} ms later`],
+    name: msg`requests to ${node} come again after ${afterMs} ms`,
+    effects: [msg`every request to ${node} arrives again ${afterMs} ms later`],
     request(fate, draw) {
       prompt.request(fate, draw);
       if (draw.to === node) fate.copies.push(fate.delayUs + afterMs * 1000);
@@ -95,8 +96,8 @@ export function losingLarge(node: NodeId, bytes: number, afterMs = 100): Network
   const prompt = reliable();
   return {
     ...prompt,
-    name: `requests to ${node} of more than ${bytes} bytes get lost`,
-    effects: [`requests to ${node} are lost if they exceed ${bytes} bytes`],
+    name: msg`requests to ${node} of more than ${bytes} bytes get lost`,
+    effects: [msg`requests to ${node} are lost if they exceed ${bytes} bytes`],
     request(fate, draw) {
       prompt.request(fate, draw);
       if (draw.to !== node || draw.bytes <= bytes) return;
@@ -112,7 +113,7 @@ export function overtakingLarge(node: NodeId, bytes: number, ms: number): Networ
   return {
     ...prompt,
     name: `requests to ${node} of more than ${bytes} bytes take ${ms} ms`,
-    effects: [`requests to ${node} are delayed by ${ms} ms if they exceed ${bytes} bytes`],
+    effects: [msg`requests to ${node} are delayed by ${ms} ms if they exceed ${bytes} bytes`],
     request(fate, draw) {
       prompt.request(fate, draw);
       if (draw.to === node && draw.bytes > bytes) fate.delayUs += ms * 1000;
@@ -124,7 +125,7 @@ export function overtakingLarge(node: NodeId, bytes: number, ms: number): Networ
 export function noRequestsAcross(nodes: readonly NodeId[]): NetworkModel {
   return {
     name: `requests between ${nodes.join(' ')} and the others get lost`,
-    effects: [`no requests pass between the group of ${nodes.join(', ')} and the other servers`],
+    effects: [msg`no requests pass between the group of ${nodes.join(', ')} and the other servers`],
     request(fate, draw) {
       if (nodes.includes(draw.from) !== nodes.includes(draw.to)) fate.lost = true;
     },

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { NodeId } from '@lockstep/api';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { defineGeneralTest, type Draw } from '@lockstep/test-harness/suite';
@@ -146,7 +147,7 @@ function oneAnswer(node: NodeId): NetworkModel {
   return {
     ...prompt,
     name: `${node} answers only once`,
-    effects: [`${node} can answer only heartbeats, and the first request that exceeds ${LARGE} bytes`],
+    effects: [msg`${node} can answer only heartbeats, and the first request that exceeds ${LARGE} bytes`],
     request(fate, draw) {
       (isAsked ? cut : prompt).request(fate, draw);
       isAsked ||= draw.to === node && draw.bytes > LARGE;
@@ -167,7 +168,7 @@ function isolating(node: NodeId): NetworkModel {
   return {
     ...prompt,
     name: `requests between ${node} and the others get lost`,
-    effects: [`no requests pass between the group of ${node} and the other servers`],
+    effects: [msg`no requests pass between the group of ${node} and the other servers`],
     request(fate, draw) {
       prompt.request(fate, draw);
       if (draw.from === node || draw.to === node) Object.assign(fate, { lost: true, failAfterUs: FAIL_US });

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { Parser } from 'tar';
@@ -25,8 +26,7 @@ export async function readTar(
       const limit = describeBytes(INGEST_LIMITS.unpackedBytes);
       throw new Refusal(
         'refused-file',
-        `The archive unpacks to more than ${limit}. ` +
-          `It includes ${show(path)}, with ${describeBytes(size)}.`,
+        msg`The archive unpacks to more than ${limit}. It includes ${show(path)}, with ${describeBytes(size)}.`,
       );
     }
     reader.write(chunk);

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   getBOMEncoding,
   legacyHookDecode,
@@ -56,10 +57,10 @@ export class UnreadableText extends Error {
     const message = `${place}, ${found}. Save the file as UTF-8.`;
     if (setting === undefined) return message;
     return problem === 'nul'
-      ? `${message} Or, if all of it is UTF-16, add "${setting} utf-16le" (or utf-16be).`
-      : `${message} Or, if all of it is in another encoding, name that with "${setting}". ` +
-          'Its language usually tells: ' +
-          'gbk for Chinese, shift_jis for Japanese, windows-1251 for Russian, windows-1252 for Western Europe.';
+      ? msg`${message} Or, if all of it is UTF-16, add "${setting} utf-16le" (or utf-16be).`
+      : msg`${message} Or, if all of it is in another encoding, name that with "${setting}". Its language
+          usually tells: gbk for Chinese, shift_jis for Japanese, windows-1251 for Russian, windows-1252 for
+          Western Europe.`;
   }
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { isOtherEntry, isOtherSource } from '../language-files.ts';
 import {
   closeSync,
@@ -50,7 +51,7 @@ export interface IngestOptions {
 export async function ingest(path: string, options: IngestOptions = {}): Promise<Sources> {
   const absolute = placeOf(path, options);
   const stats = statOf(absolute);
-  if (stats === undefined) throw new Refusal('no-folder', `There is no folder or archive ${path}.`);
+  if (stats === undefined) throw new Refusal('no-folder', msg`There is no folder or archive ${path}.`);
   if (stats.isDirectory()) return ingestFolder(path, options);
   if (stats.isSymbolicLink())
     throw new Refusal('refused-file', `${show(path)} is a symbolic link; hand in the file itself.`);

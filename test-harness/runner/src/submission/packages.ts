@@ -1,4 +1,5 @@
 /* Platforms keep no folders for single files, but Go needs one for each package. */
+import { msg } from '@lockstep/sentences';
 import { posix } from 'node:path';
 import { isOtherSource, LANGUAGE_FILES } from '../language-files.ts';
 import { Refusal, show, type Sources } from './sources.ts';
@@ -52,7 +53,7 @@ export function overlayFiles(earlier: Files, later: Files): Files {
       const candidates = `${show(path)} or ${show(other)}`;
       throw new Refusal(
         'refused-file',
-        `${show(name)} could replace ${candidates}. Ask for the whole submission.`,
+        msg`${show(name)} could replace ${candidates}. Ask for the whole submission.`,
       );
     }
     all.set(path, text);

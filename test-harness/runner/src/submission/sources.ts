@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { isOtherSource, LANGUAGE_FILES } from '../language-files.ts';
 import { isOwnTest } from '@lockstep/simulator/suite';
 import { visibleText } from '@lockstep/simulator/trace';
@@ -135,7 +136,7 @@ export class SourceCollector {
     if (++this.#entries <= INGEST_LIMITS.entries) return;
     // A folder is counted before those inside it, so the last one is the deepest.
     const [crowded] = [...this.#entriesBelow].findLast(([, count]) => count > this.#entries / 2) ?? [];
-    const message = `The ${this.#what} holds more than ${INGEST_LIMITS.entries} files.`;
+    const message = msg`The ${this.#what} holds more than ${INGEST_LIMITS.entries} files.`;
     throw new Refusal(
       'refused-file',
       crowded === undefined ? message : `${message} Most are in ${show(crowded)}.`,
@@ -199,7 +200,7 @@ export class SourceCollector {
     if (this.#files.size + this.#unread.size >= INGEST_LIMITS.files) {
       throw new Refusal(
         'refused-file',
-        `The ${this.#what} holds more than ${INGEST_LIMITS.files} source files.`,
+        msg`The ${this.#what} holds more than ${INGEST_LIMITS.files} source files.`,
       );
     }
     if (size > INGEST_LIMITS.fileBytes) {

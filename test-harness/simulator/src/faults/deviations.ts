@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { NetworkModel } from './network-model.ts';
 
 /**
@@ -13,7 +14,7 @@ export function deviations(delaysMs: readonly number[]): NetworkModel {
     else fate.delayUs += Math.round(delayMs * 1000);
   };
   return {
-    name: `deviations(late by ${delaysMs.join(' or ')} ms, lost)`,
+    name: msg`deviations(late by ${delaysMs.join(' or ')} ms, lost)`,
     request: refine,
     reply: refine,
     unreachable: () => undefined,

@@ -2,6 +2,7 @@
  * The network models that tests combine. A model gets each message's *fate*, and may add to its delay, mark it as lost,
  * or add copies. It takes its random numbers from `draw`, so the seed decides everything.
  */
+import { msg } from '@lockstep/sentences';
 import type { NetworkModel } from './network-model.ts';
 
 /**
@@ -37,7 +38,7 @@ function symmetric(name: string, effect: string, refine: Refine): NetworkModel {
 
 /** Silently drops each message with probability `p`, so that its call times out. */
 export function silentLoss(p: number): NetworkModel {
-  return symmetric(`silent loss ${p}`, `messages are lost with probability ${p}`, (fate, draw) => {
+  return symmetric(`silent loss ${p}`, msg`messages are lost with probability ${p}`, (fate, draw) => {
     if (!draw.chance('loss', p)) return;
     fate.lost = true;
     fate.failAfterUs = undefined;
@@ -49,7 +50,7 @@ export function duplication(p: number, withinMs: number): NetworkModel {
   const span = Math.max(1, Math.round(withinMs * 1000));
   return symmetric(
     `duplication ${p} within ${withinMs} ms`,
-    `messages arrive again within ${withinMs} ms with probability ${p}`,
+    msg`messages arrive again within ${withinMs} ms with probability ${p}`,
     (fate, draw) => {
       if (draw.chance('duplicate', p)) fate.copies.push(fate.delayUs + draw.below('copy-latency', span));
     },
@@ -59,8 +60,8 @@ export function duplication(p: number, withinMs: number): NetworkModel {
 /** Delivers each message a second time, exactly `afterMs` after the first. */
 export function repetition(afterMs: number): NetworkModel {
   return symmetric(
-    `each message again after ${afterMs} ms`,
-    `every message arrives again ${afterMs} ms later`,
+    msg`each message again after ${afterMs} ms`,
+    msg`every message arrives again ${afterMs} ms later`,
     (fate) => {
       fate.copies.push(fate.delayUs + Math.round(afterMs * 1000));
     },
@@ -73,7 +74,9 @@ export function uniformDelay(loMs: number, hiMs: number): NetworkModel {
   const span = Math.max(1, Math.round(hiMs * 1000) - lo + 1);
   return symmetric(
     `delay ${loMs}-${hiMs} ms`,
-    loMs === hiMs ? `messages are delayed by ${loMs} ms` : `messages are delayed by ${loMs} to ${hiMs} ms`,
+    loMs === hiMs
+      ? msg`messages are delayed by ${loMs} ms`
+      : msg`messages are delayed by ${loMs} to ${hiMs} ms`,
     (fate, draw) => {
       fate.delayUs += lo + draw.below('jitter', span);
     },
@@ -86,8 +89,8 @@ export function uniformDelay(loMs: number, hiMs: number): NetworkModel {
  */
 export function longTailDelay(medianMs: number): NetworkModel {
   return symmetric(
-    `long-tailed delay, median ${medianMs} ms`,
-    `most messages take about ${medianMs} ms, but some take much longer`,
+    msg`long-tailed delay, median ${medianMs} ms`,
+    msg`most messages take about ${medianMs} ms, but some take much longer`,
     (fate, draw) => {
       const factor = longTailFactor(draw.below('jitter', 1000));
       fate.delayUs += Math.round(medianMs * 1000 * factor);
@@ -106,8 +109,8 @@ function longTailFactor(quantile: number): number {
 export function reordering(p: number, byMs: number): NetworkModel {
   const span = Math.max(1, Math.round(byMs * 1000));
   return symmetric(
-    `reordering ${p} by up to ${byMs} ms`,
-    `messages arrive up to ${byMs} ms late with probability ${p}`,
+    msg`reordering ${p} by up to ${byMs} ms`,
+    msg`messages arrive up to ${byMs} ms late with probability ${p}`,
     (fate, draw) => {
       if (draw.chance('reorder', p)) fate.delayUs += draw.below('reorder-range', span);
     },
@@ -118,8 +121,8 @@ export function reordering(p: number, byMs: number): NetworkModel {
 export function slowLinks(nodes: readonly string[], addMs: number): NetworkModel {
   const slow = new Set(nodes);
   return symmetric(
-    `slow links of ${nodes.join(' ')}, +${addMs} ms`,
-    `messages to and from ${nodes.join(', ')} are delayed by ${addMs} ms`,
+    msg`slow links of ${nodes.join(' ')}, +${addMs} ms`,
+    msg`messages to and from ${nodes.join(', ')} are delayed by ${addMs} ms`,
     (fate, draw) => {
       if (slow.has(draw.from) || slow.has(draw.to)) fate.delayUs += Math.round(addMs * 1000);
     },
@@ -129,14 +132,18 @@ export function slowLinks(nodes: readonly string[], addMs: number): NetworkModel
 /** Adds `addMs` to messages between machines with different numbers. For example, `c1` is next to `n1`. */
 export function farApart(addMs: number): NetworkModel {
   const numberOf = (node: string): string => node.replace(/^\D+/, '');
-  return symmetric(`${addMs} ms apart`, `messages between sites are delayed by ${addMs} ms`, (fate, draw) => {
-    if (numberOf(draw.from) !== numberOf(draw.to)) fate.delayUs += Math.round(addMs * 1000);
-  });
+  return symmetric(
+    `${addMs} ms apart`,
+    msg`messages between sites are delayed by ${addMs} ms`,
+    (fate, draw) => {
+      if (numberOf(draw.from) !== numberOf(draw.to)) fate.delayUs += Math.round(addMs * 1000);
+    },
+  );
 }
 
 /** Delays each message by its size divided by `bytesPerMs`. */
 export function limitedBandwidth(bytesPerMs: number): NetworkModel {
-  return symmetric(`${bytesPerMs} bytes a ms`, `links carry ${bytesPerMs} bytes per ms`, (fate, draw) => {
+  return symmetric(`${bytesPerMs} bytes a ms`, msg`links carry ${bytesPerMs} bytes per ms`, (fate, draw) => {
     fate.delayUs += Math.ceil((draw.bytes * 1000) / bytesPerMs);
   });
 }
@@ -145,7 +152,7 @@ export function limitedBandwidth(bytesPerMs: number): NetworkModel {
 export function slowDirection(from: string, to: string, addMs: number): NetworkModel {
   return symmetric(
     `${from} to ${to}, +${addMs} ms`,
-    `messages from ${from} to ${to} are delayed by ${addMs} ms`,
+    msg`messages from ${from} to ${to} are delayed by ${addMs} ms`,
     (fate, draw) => {
       if (draw.from === from && draw.to === to) fate.delayUs += Math.round(addMs * 1000);
     },

@@ -1,4 +1,5 @@
 /* Decides which labs and whose code a command means. Each command asks once, and then loads what it got. */
+import { msg } from '@lockstep/sentences';
 import { isGoWorkFolder } from '@lockstep/runs';
 import { ARCHIVE_NAME } from '@lockstep/test-harness/load';
 import { hasReference, PACKAGE_LABS, type CoursePackage, type LabInfo } from '@lockstep/test-harness/runner';
@@ -94,7 +95,7 @@ async function labOfTarget(
   const id = folder === undefined ? undefined : await labWithPart(labs, folder, part);
   if (id !== undefined) return id;
   throw new UsageError(
-    `Can't tell which lab ${name} is, because MIT's numbers differ by year. Name the lab, such as raft.`,
+    msg`Can't tell which lab ${name} is, because MIT's numbers differ by year. Name the lab, such as raft.`,
   );
 }
 
@@ -115,7 +116,7 @@ export async function onlyLab(labs: readonly LabInfo[], impl?: string): Promise<
   if (place === undefined) throw new UsageError("Name a lab, such as raft, or go to your solution's folder.");
   const begun =
     place.lab === undefined ? [...(await findStartedLabs(labs, place.impl, {})).keys()] : [place.lab];
-  if (begun.length > 1) throw new UsageError(`Name one of these labs: ${begun.join(', ')}.`);
+  if (begun.length > 1) throw new UsageError(msg`Name one of these labs: ${begun.join(', ')}.`);
   return begun[0] ?? '';
 }
 
@@ -129,6 +130,6 @@ function folderOf(lab: LabInfo, impl: string): string {
   const folder = isInGo(lab, impl) && !existsSync(join(impl, lab.id, lab.entry)) ? impl : join(impl, lab.id);
   if (existsSync(folder)) return folder;
   throw new UsageError(
-    `With several labs, the --impl folder needs a subfolder for each, but ${folder} doesn't exist.`,
+    msg`With several labs, the --impl folder needs a subfolder for each, but ${folder} doesn't exist.`,
   );
 }

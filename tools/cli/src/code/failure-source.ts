@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { messageOf, SizeLimitError, readLimited } from '@lockstep/files';
 import type { Bundle } from '@lockstep/test-harness/runner';
 import {
@@ -20,17 +21,20 @@ export function readFailure(file: string): Failure {
     text = readLimited(resolve(file), RUN_FILE_LIMITS.size).toString();
   } catch (error) {
     if (error instanceof SizeLimitError) throw new UsageError(error.message);
-    throw new UsageError(`Can't read ${file}. Check that the file exists.`);
+    throw new UsageError(msg`Can't read ${file}. Check that the file exists.`);
   }
   try {
     return parseFailure(text);
   } catch (error) {
     const besidePage = file.replace(/\.html$/, '.json');
     if (besidePage !== file && existsSync(besidePage))
-      throw new UsageError(`${file} is the page for a failure. Use the failure file instead: ${besidePage}.`);
+      throw new UsageError(
+        msg`${file} is the page for a failure. Use the failure file instead: ${besidePage}.`,
+      );
     if (besidePage !== file)
       throw new UsageError(
-        `${file} is a page, so open it in a browser. To repeat a run of simulate(), run its test with LOCKSTEP_SEED.`,
+        msg`${file} is a page, so open it in a browser. To repeat a run of simulate(), run its test with
+            LOCKSTEP_SEED.`,
       );
     const why: string = `${file} ${messageOf(error)}.`;
     if (error instanceof NotAFailureFile) throw new UsageError(why);
@@ -61,7 +65,8 @@ export function whatToLoad(
     const choice = path === undefined ? lab : resolveRecordedPath(path, file);
     if (path !== undefined && choice === undefined)
       throw new UsageError(
-        `The failure ran on the layer in ${path}, which wasn't found. Use --with ${id}=FOLDER to say where it is.`,
+        msg`The failure ran on the layer in ${path}, which wasn't found. Use --with ${id}=FOLDER to say where
+            it is.`,
       );
     return choice === undefined ? [] : [`${id}=${choice}`];
   });
@@ -93,7 +98,7 @@ export function findSuites(
     // A replay in another folder writes a new file, but keeps the paths of the suites.
     const found = resolveRecordedPath(path, file) ?? lookAbove(path, file);
     if (found !== undefined) return found;
-    throw new UsageError(`The test ${test.id} belongs to the suite ${path}, which wasn't found.`);
+    throw new UsageError(msg`The test ${test.id} belongs to the suite ${path}, which wasn't found.`);
   });
 }
 
@@ -108,7 +113,7 @@ function findPath(path: string, file: string): string {
   const found = resolveRecordedPath(path, file);
   if (found !== undefined) return found;
   throw new UsageError(
-    `The failure came from ${path}, which wasn't found. Use --impl FOLDER to say where the code is.`,
+    msg`The failure came from ${path}, which wasn't found. Use --impl FOLDER to say where the code is.`,
   );
 }
 
@@ -182,30 +187,30 @@ export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): st
     const { path, hash } = now.layers[id] ?? {};
     if (layer.path === undefined && path !== undefined)
       changed.push(
-        `The failure happened on our ${layer.lab ?? id}, and this runs on ${path}. ` +
-          "The failure's page shows the original run.",
+        msg`The failure happened on our ${layer.lab ?? id}, and this runs on ${path}. The failure's page
+            shows the original run.`,
       );
-    else if (hash !== layer.hash) changed.push(`The ${id} layer has changed since the failure was recorded.`);
+    else if (hash !== layer.hash)
+      changed.push(msg`The ${id} layer has changed since the failure was recorded.`);
   }
   if (failure.lockstepVersion !== now.lockstepVersion) {
     changed.push(otherVersion(failure, now));
   } else if (failure.nodeMajor !== now.nodeMajor) {
     changed.push(
-      `The failure was recorded on Node ${failure.nodeMajor} and this is Node ${now.nodeMajor}, so runs ` +
-        'may differ.',
+      msg`The failure was recorded on Node ${failure.nodeMajor} and this is Node ${now.nodeMajor}, so runs
+          may differ.`,
     );
   } else if (failure.dialect && now.dialect && failure.dialect.compiler !== now.dialect.compiler) {
     changed.push(
-      `The failure was recorded with ${failure.dialect.compiler} and this is ${now.dialect.compiler}, so ` +
-        'runs may differ.',
+      msg`The failure was recorded with ${failure.dialect.compiler} and this is ${now.dialect.compiler}, so
+          runs may differ.`,
     );
   } else if (failure.runIdentity !== now.runIdentity) {
     changed.push('The harness or the suite has changed since the failure was recorded, so runs may differ.');
   }
   if (failure.contract !== now.contract) {
     changed.push(
-      `The failure was recorded with the contract ${failure.contract}, but the lab now uses ` +
-        `${now.contract}.`,
+      msg`The failure was recorded with the contract ${failure.contract}, but the lab now uses ${now.contract}.`,
     );
   }
   return changed;

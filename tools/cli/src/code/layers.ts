@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   engine,
   findLayer,
@@ -58,7 +59,7 @@ function choiceFor(labs: readonly LabInfo[], lab: LabInfo, id: string, options: 
   const below = findLayer(labs, id);
   const chosen = new Map(choices.map((choice) => readChoice(lab, choice))).get(id) ?? namedIn(impl, lab, id);
   if (chosen === 'reference' && !hasReference(below))
-    throw new UsageError(`Your course has no reference for ${below.id}.`);
+    throw new UsageError(msg`Your course has no reference for ${below.id}.`);
   const isOwn = !hasReference(below) || (impl !== undefined && scoringOf(lab).layers === 'own');
   return chosen ?? (isOwn ? ownLayer(assignedLab(labs, lab, id), impl) : 'reference');
 }
@@ -114,10 +115,10 @@ function readChoice(lab: LabInfo, choice: string): [id: string, path: string] {
   if (!lab.layers.includes(id)) {
     const [all, { title }] = [lab.layers.join(', '), lab];
     throw all === ''
-      ? new UsageError(`--with ${choice} doesn't apply: ${title} has no lower layer.`)
-      : new UsageError(`--with ${choice} doesn't name a layer of ${title}, which runs on ${all}.`);
+      ? new UsageError(msg`--with ${choice} doesn't apply: ${title} has no lower layer.`)
+      : new UsageError(msg`--with ${choice} doesn't name a layer of ${title}, which runs on ${all}.`);
   }
-  if (path === '') throw new UsageError(`--with ${choice} must be ${id}=FOLDER or ${id}=reference.`);
+  if (path === '') throw new UsageError(msg`--with ${choice} must be ${id}=FOLDER or ${id}=reference.`);
   return [id, path];
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { listSuites, type LoadedImplementation, type Source } from '@lockstep/runs';
 import { readBug } from '@lockstep/test-harness/load';
 import {
@@ -46,12 +47,12 @@ export async function loadImplementation(
     throw new UsageError("--patch changes the reference, so you can't combine it with --impl.");
   }
   if (options.impl?.endsWith('.ts') === true && existsSync(join(dirname(options.impl), lab.entry))) {
-    throw new UsageError(`--impl takes a folder: ${shortPath(resolve(dirname(options.impl)))}`);
+    throw new UsageError(msg`--impl takes a folder: ${shortPath(resolve(dirname(options.impl)))}`);
   }
   const suites = listSuites(options.suite ?? [], process.cwd(), UsageError);
   const whole = await loadSuites(lab, suites);
   if (options.reference === true && !hasReference(lab))
-    throw new UsageError(`Your course has no reference for ${lab.id}.`);
+    throw new UsageError(msg`Your course has no reference for ${lab.id}.`);
   const { impl, refusal = refusalOf(options) } = options;
   const other =
     impl === undefined ? undefined : await loadOtherLanguage(lab, whole, impl, { ...options, refusal });
@@ -98,7 +99,7 @@ export async function buildWithBug(
   const layer = layerOf(file) ?? catalogueOf(file, lab);
   if (layer === undefined) return { bundle: readyOf(await buildReference(lab, file, { debug })), layers };
   if (!lab.layers.includes(layer))
-    throw new UsageError(`The bug ${shortPath(file)} belongs to a layer that ${lab.title} doesn't use.`);
+    throw new UsageError(msg`The bug ${shortPath(file)} belongs to a layer that ${lab.title} doesn't use.`);
   const below = readyOf(await buildReference(findLab(labs, layer), file, { debug }));
   const own = readyOf(await buildReference(lab, undefined, { debug }));
   return { bundle: { ...own, name: below.name }, layers: { ...layers, [layer]: { bundle: below } } };
@@ -127,7 +128,7 @@ function catalogueOf(file: string, { layers }: LabInfo): string | undefined {
 /** Adds the tests in these suite files to the lab. */
 export async function loadSuites(lab: LabInfo, suites: readonly string[]): Promise<LabInfo> {
   const missing = suites.find((path) => !existsSync(path));
-  if (missing !== undefined) throw new UsageError(`There is no suite file ${shortPath(missing)}.`);
+  if (missing !== undefined) throw new UsageError(msg`There is no suite file ${shortPath(missing)}.`);
   if (suites.length === 0) return lab;
   try {
     return await withSuites(lab, suites);
@@ -138,7 +139,7 @@ export async function loadSuites(lab: LabInfo, suites: readonly string[]): Promi
     const [firstLine = ''] = error instanceof Error ? error.message.split('\n') : [];
     // The bundler names files relative to Lockstep's own folder.
     const why = withPaths(firstLine, [REPO_ROOT]);
-    throw new UsageError(`Can't use ${suites.map(shortPath).join(', ')} as a suite: ${why}`);
+    throw new UsageError(msg`Can't use ${suites.map(shortPath).join(', ')} as a suite: ${why}`);
   }
 }
 

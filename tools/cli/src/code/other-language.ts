@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { isGoWorkFolder, adaptLabToDialect, languageOf, type LoadedImplementation } from '@lockstep/runs';
 import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
 import {
@@ -92,7 +93,7 @@ export async function loadOtherLanguage(
     if (typeof dialect === 'string') throw new BrokenWork(dialect);
     if (goYear === undefined && goEdition !== undefined && dialect.edition !== goEdition)
       throw new BrokenWork(
-        `The code is for MIT's labs of ${dialect.edition}, but your course grades those of ${goEdition}.`,
+        msg`The code is for MIT's labs of ${dialect.edition}, but your course grades those of ${goEdition}.`,
       );
     refuseOldPackage(
       relative(path, path === resolve(impl) ? '.' : impl),
@@ -135,7 +136,7 @@ function refuseOldPackage(folder: string, tested: ReadonlyMap<string, string>): 
   const newer = `${folder}1`;
   if (isTested(newer) && !isTested(folder))
     throw new UsageError(
-      `This would test ${newer}. To test ${folder} instead, move the newer packages out of the repository.`,
+      msg`This would test ${newer}. To test ${folder} instead, move the newer packages out of the repository.`,
     );
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { writeWhole } from '@lockstep/files';
 import { workFolder } from '@lockstep/runs';
 import { ARCHIVE_NAME, digestSources, isIgnored, SOURCE_OR_TEST } from '@lockstep/test-harness/load';
@@ -40,8 +41,8 @@ export async function loadOwnTests(
   if (folder === undefined || !existsSync(join(folder, lab.entry))) return undefined;
   if (isArchive && !isTrusted(folder, choice.trust)) {
     announce?.(
-      `The archive's own tests don't run, because tests are confined less tightly than a solution. If you wrote ` +
-        `them, or have read the code in ${shortPath(folder)}, add --trust.`,
+      msg`The archive's own tests don't run, because tests are confined less tightly than a solution. If you
+          wrote them, or have read the code in ${shortPath(folder)}, add --trust.`,
     );
     return undefined;
   }
@@ -57,12 +58,12 @@ export async function loadOwnTests(
   // The files can change what their process reports, and a test's id decides which process runs it.
   const taken = own.find((id) => !id.startsWith(`${lab.id}/${OWN_PART}/`));
   if (taken !== undefined)
-    throw new BrokenWork(`A test of your own can't have the id ${visibleText(taken)}.`);
+    throw new BrokenWork(msg`A test of your own can't have the id ${visibleText(taken)}.`);
   const known = new Set([...testIds(lab), ...own]);
   const graded = testIds(whole).find((id) => !known.has(id));
   if (graded !== undefined)
     throw new BrokenWork(
-      `The tests in ${shortPath(resolve(folder))} aren't graded, so remove the points of ${graded}.`,
+      msg`The tests in ${shortPath(resolve(folder))} aren't graded, so remove the points of ${graded}.`,
     );
   return part && { files, part: { ...part, tests: part.tests.map((test) => ({ ...test, points: 0 })) } };
 }
@@ -73,8 +74,8 @@ async function refuseOutsideImports(lab: LabInfo, folder: string, tests: readonl
   const [file] = await importsOutside(root, tests);
   if (file !== undefined)
     throw new BrokenWork(
-      `A test in ${shortPath(root)} imports ${visibleText(shortPath(file))}, which is outside that folder. Move ` +
-        'that file into the folder. If you wrote the test, you can also pass it with --suite.',
+      msg`A test in ${shortPath(root)} imports ${visibleText(shortPath(file))}, which is outside that folder.
+          Move that file into the folder. If you wrote the test, you can also pass it with --suite.`,
     );
 }
 
@@ -106,9 +107,9 @@ function idleTestsIn(folder: string, loaded: readonly string[]): string[] {
     .filter((path) => isSource(path) && !imported.includes(path))
     .flatMap((path) => {
       const [text, shown] = [readText(path), shortPath(path)];
-      if (loaded.includes(path)) return declaresTests(text) ? [] : `${shown} declares no test.`;
+      if (loaded.includes(path)) return declaresTests(text) ? [] : msg`${shown} declares no test.`;
       return /['"]@lockstep\/lab-[\w-]+\/test['"]/.test(text) && declaresTests(text)
-        ? `The tests in ${shown} don't run. They must be in a file named *.lockstep.ts, and not behind a link.`
+        ? msg`The tests in ${shown} don't run. They must be in a file named *.lockstep.ts, and not behind a link.`
         : [];
     });
 }

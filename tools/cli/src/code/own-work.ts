@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { isGoWorkFolder, workFolder } from '@lockstep/runs';
 import {
   isStarterFile,
@@ -146,8 +147,8 @@ export function ownWork(lab: LabInfo, option = '--impl'): string {
   if (found !== undefined) return found;
   if (lab.course !== undefined && isLabInGo(lab.id, [lab.course]))
     throw new UsageError(
-      `There is no Go code here or in src. Copy MIT's skeleton into the course's folder as src, or use ${option} ` +
-        'to name another folder.',
+      msg`There is no Go code here or in src. Copy MIT's skeleton into the course's folder as src, or use
+          ${option} to name another folder.`,
     );
   throw new UsageError(
     `There is no ${lab.entry} here, in ${workFolder(lab)} or in src. Run "${ownCommand()} new ${lab.id}" ` +
@@ -166,7 +167,7 @@ export function folderToWatch(impl: string): string {
   const found = projectFolders('.')
     .map((folder) => resolve(folder, impl))
     .find((path) => existsSync(path));
-  if (found === undefined) throw new UsageError(`There is no folder or archive ${impl}.`);
+  if (found === undefined) throw new UsageError(msg`There is no folder or archive ${impl}.`);
   return relative('.', found) || '.';
 }
 

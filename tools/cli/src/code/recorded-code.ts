@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { hasMark, writeWhole } from '@lockstep/files';
 import { engine, otherLanguage, ReferenceCache, type LoadedImplementation } from '@lockstep/runs';
 import type { Bundle, LabInfo } from '@lockstep/test-harness/runner';
@@ -123,8 +124,8 @@ function readCode(file: string, hash: string): Bundle {
     return bundleSchema.parse(JSON.parse(readFileSync(codePath(file, hash), 'utf8')));
   } catch {
     throw new UsageError(
-      `The code that failed isn't saved next to ${file}. "lockstep test" saves it only on the machine ` +
-        'where the test ran. Leave out --recorded to run the current code.',
+      msg`The code that failed isn't saved next to ${file}. "lockstep test" saves it only on the machine
+          where the test ran. Leave out --recorded to run the current code.`,
     );
   }
 }

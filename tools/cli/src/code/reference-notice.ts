@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { LoadedImplementation } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
@@ -17,7 +18,9 @@ export function noteIfReference(
   const own = labs.length > 1 ? ['work'].find((folder) => existsSync(folder)) : findOwnWork(lab);
   const ids = labs.map(({ id }) => id).join(', ');
   const option = `--impl ${shellWord(own ?? 'FOLDER')}`;
-  io.out(io.colors.yellow(localize(io, `That was our reference ${ids}. For your own code, use ${option}`)));
+  io.out(
+    io.colors.yellow(localize(io, msg`That was our reference ${ids}. For your own code, use ${option}`)),
+  );
 }
 
 /** The same for code that has been loaded. */

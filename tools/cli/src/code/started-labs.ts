@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { isGoWorkFolder, adaptLabToDialect, languageOf, locateEntry, workFolder } from '@lockstep/runs';
 import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
 import { readSubmission, type LabInfo, type Language } from '@lockstep/test-harness/runner';
@@ -19,7 +20,7 @@ export async function findStartedLabs(
   impl: string,
   choice: TestChoice,
 ): Promise<Map<string, string>> {
-  if (!existsSync(impl)) throw new UsageError(`There is no folder or archive ${impl}.`);
+  if (!existsSync(impl)) throw new UsageError(msg`There is no folder or archive ${impl}.`);
   const inFolders = new Map(labs.flatMap((lab) => ownFolder(lab, impl).map((folder) => [lab, folder])));
   const inWhole = inFolders.size === 0 || isGoWorkFolder(impl) ? await begunInWhole(labs, impl) : [];
   const begun = labs.flatMap((lab) => (inFolders.has(lab) ? lab : inWhole.filter(({ id }) => id === lab.id)));

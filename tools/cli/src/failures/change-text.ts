@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   placeOfStack,
   visibleText,
@@ -40,41 +41,48 @@ export function describeEntry(
       if (name.endsWith('<-')) return `${name} ${valueOf(entry.after)}`;
       return `${name} ${valueOf(entry.before)} ${io.ascii ? '->' : '→'} ${valueOf(entry.after)}`;
     case 'initial':
-      return localize(io, `${name} starts as ${valueOf(entry.after)}`);
+      return localize(io, msg`${name} starts as ${valueOf(entry.after)}`);
     case 'unreadable':
-      return localize(io, `${name} was written, but its value can't be read`);
+      return localize(io, msg`${name} was written, but its value can't be read`);
     case 'repeated':
-      return localize(io, `${name} changes again; this line's further changes in this step are left out`);
+      return localize(io, msg`${name} changes again; this line's further changes in this step are left out`);
     case 'oversized':
-      return localize(io, `${name}: too large to follow whole, so changes in its older parts may be missing`);
+      return localize(
+        io,
+        msg`${name}: too large to follow whole, so changes in its older parts may be missing`,
+      );
     case 'crash':
       return localize(io, 'crashes');
     case 'restart':
       return localize(io, 'restarts');
     case 'write':
-      return localize(io, `writes ${access} to its disk`);
+      return localize(io, msg`writes ${access} to its disk`);
     case 'removal':
-      return localize(io, `removes "${name}" from its disk`);
+      return localize(io, msg`removes "${name}" from its disk`);
     case 'read':
-      if (entry.write !== undefined) return localize(io, `reads ${access}, written at ${when}`);
-      if (entry.after === undefined) return localize(io, `reads "${name}" from its disk, and finds nothing`);
-      return localize(io, `reads ${access} from its disk`);
+      if (entry.write !== undefined) return localize(io, msg`reads ${access}, written at ${when}`);
+      if (entry.after === undefined)
+        return localize(io, msg`reads "${name}" from its disk, and finds nothing`);
+      return localize(io, msg`reads ${access} from its disk`);
     case 'more keys':
-      return localize(io, `does the same for ${valueOf(entry.after)} more of its keys, up to "${name}"`);
+      return localize(io, msg`does the same for ${valueOf(entry.after)} more of its keys, up to "${name}"`);
     case 'never saved':
-      return localize(io, `never saved: it had ${had}, but no write to the disk has that value`);
+      return localize(io, msg`never saved: it had ${had}, but no write to the disk has that value`);
     case 'save lost':
       return localize(
         io,
-        `lost: it wrote ${had} to ${stored} at ${when}, but the disk didn't keep that write`,
+        msg`lost: it wrote ${had} to ${stored} at ${when}, but the disk didn't keep that write`,
       );
     case 'save removed':
-      return localize(io, `removed: it had saved ${had}, but removed ${stored} at ${when}`);
+      return localize(io, msg`removed: it had saved ${had}, but removed ${stored} at ${when}`);
     case 'save replaced':
-      return localize(io, `overwritten: it had saved ${had}, but wrote ${stored} without it at ${when}`);
+      return localize(io, msg`overwritten: it had saved ${had}, but wrote ${stored} without it at ${when}`);
     case 'never loaded':
-      return localize(io, `never loaded: it saved ${had} in ${stored} at ${when}, but doesn't read that now`);
+      return localize(
+        io,
+        msg`never loaded: it saved ${had} in ${stored} at ${when}, but doesn't read that now`,
+      );
     case 'loaded':
-      return localize(io, `on disk: it saved ${had} in ${stored} at ${when}, and reads that now`);
+      return localize(io, msg`on disk: it saved ${had} in ${stored} at ${when}, and reads that now`);
   }
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   compareVersions,
   engine,
@@ -36,8 +37,8 @@ export async function checkExactly(
 export function describeForks(io: Io, atMs: number): string {
   return localize(
     io,
-    `This failure is fixed. Both versions run alike until ${Math.floor(atMs)} ms. From there, the old code failed ` +
-      `with all ${FORKS} timings that we tried, and yours with none.`,
+    msg`This failure is fixed. Both versions run alike until ${Math.floor(atMs)} ms. From there, the old code
+        failed with all ${FORKS} timings that we tried, and yours with none.`,
   );
 }
 

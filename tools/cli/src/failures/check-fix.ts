@@ -17,7 +17,7 @@ import { withRecordedCode } from '../code/recorded-code.ts';
 import { allTests } from '../labs/choose.ts';
 import { localize, type Io } from '../terminal/io.ts';
 import { withStatusMessage } from '../terminal/progress.ts';
-import { count } from '../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { checkExactly, describeForks, describeHidden } from './check-exactly.ts';
 import { replayCommand } from './failure-view.ts';
 import { probeOf, tryNewSeeds, withDeadline, type Probe } from './new-seeds.ts';
@@ -98,10 +98,10 @@ export async function checkFix(
     const [{ id }, { seed }] = [failure.test, failure];
     const text =
       exact.kind === 'fails'
-        ? localize(io, `${id} still fails, with seed ${seed} and other timing: `)
+        ? localize(io, msg`${id} still fails, with seed ${seed} and other timing: `)
         : rows[i] === same
-          ? localize(io, `${id} still fails, with seed ${seed}: `)
-          : localize(io, `${id} fails in another way, with seed ${seed}: `);
+          ? localize(io, msg`${id} still fails, with seed ${seed}: `)
+          : localize(io, msg`${id} fails in another way, with seed ${seed}: `);
     io.out(io.colors.red(`✗ ${visibleText(text)}${localize(io, headline(failure.verdict))}`));
     if (file !== undefined) io.out(`  ${replayCommand(io, file)}`);
   }
@@ -110,7 +110,7 @@ export async function checkFix(
 
 /** Says that a fix wasn't checked, and gives the command that checks it. */
 export function showUnchecked(io: Io, longer: string): void {
-  io.out(io.colors.yellow(`? ${localize(io, `That pass may be luck. To check: ${longer}`)}`));
+  io.out(io.colors.yellow(`? ${localize(io, msg`That pass may be luck. To check: ${longer}`)}`));
 }
 
 /** Identifies the code with its lower layers. */
@@ -230,11 +230,13 @@ function showAnswer(
     sum('oldRuns') === 0
       ? localize(
           io,
-          `Your code passed ${count(sum('newRuns'), 'new seed')}, with no runs of the old code to compare.`,
+          msg`Your code passed ${pluralize(sum('newRuns'), 'new seed')}, with no runs of the old code to
+              compare.`,
         )
       : localize(
           io,
-          `The old code failed ${sum('oldFailures')} of ${sum('oldRuns')} seeds, and yours none of ${sum('newRuns')}.`,
+          msg`The old code failed ${sum('oldFailures')} of ${sum('oldRuns')} seeds, and yours none of
+              ${sum('newRuns')}.`,
         );
   const show = (color: 'green' | 'yellow', mark: string, ...sentences: string[]): void => {
     for (const [i, line] of wrap(sentences.join(' '), io.columns - 2).entries())
@@ -242,7 +244,9 @@ function showAnswer(
   };
   if (exact.kind === 'fixed') {
     const seeds =
-      sum('newRuns') === 0 ? [] : [localize(io, `It also passed ${count(sum('newRuns'), 'new seed')}.`)];
+      sum('newRuns') === 0
+        ? []
+        : [localize(io, msg`It also passed ${pluralize(sum('newRuns'), 'new seed')}.`)];
     return show('green', '✓', describeForks(io, exact.atMs), ...seeds);
   }
   if (exact.kind === 'hidden') show('yellow', '!', describeHidden(io));
@@ -257,5 +261,5 @@ function showAnswer(
     ? localize(io, 'The check was skipped, so that pass may be luck.')
     : localize(io, 'Time ran out, so that pass may be luck.');
   if (tests.length > 0) show('yellow', '?', doubt, ...(sum('newRuns') === 0 ? [] : [counts]));
-  io.out(`  ${localize(io, `To look longer: ${longer}`)}`);
+  io.out(`  ${localize(io, msg`To look longer: ${longer}`)}`);
 }

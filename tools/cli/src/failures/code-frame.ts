@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { Value } from '@lockstep/sentences';
 import { formatMs } from '@lockstep/test-harness/text';
 import {
@@ -50,7 +51,7 @@ export function showCodeFrame(io: Io, failure: Failure): void {
   io.out(`  ${localize(io, heading)} ${io.colors.cyan(placeOf(line))}`);
   showAround(io, index, line);
   for (const id of callers.slice(0, MAX_CALLERS))
-    io.out(withCode(io, `    ${localize(io, `called from ${placeOf(id)}`)}  `, index.textOf(id)));
+    io.out(withCode(io, `    ${localize(io, msg`called from ${placeOf(id)}`)}  `, index.textOf(id)));
 }
 
 /** Formats a line of code that has no heading. It starts with its path, or with its number if it has no path. */
@@ -166,14 +167,14 @@ function framesIn(value: Value): string[] {
 function headingOf({ kind }: Action, node: string, at: string): string {
   switch (kind) {
     case 'reply':
-      return `${node}'s handler at ${at} returned here:`;
+      return msg`${node}'s handler at ${at} returned here:`;
     case 'send':
-      return `At ${at}, ${node} sent a message here:`;
+      return msg`At ${at}, ${node} sent a message here:`;
     case 'write':
-      return `At ${at}, ${node} wrote to its disk here:`;
+      return msg`At ${at}, ${node} wrote to its disk here:`;
     case 'fired':
-      return `${node}'s timer at ${at} was set here:`;
+      return msg`${node}'s timer at ${at} was set here:`;
     default:
-      return `At ${at}, ${node} ran this line:`;
+      return msg`At ${at}, ${node} ran this line:`;
   }
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { engine, failureContext, type LoadedImplementation } from '@lockstep/runs';
 import { hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { describeFailure, makeFailure, Phrases, wrap, type Failure } from '@lockstep/test-harness/trace';
@@ -27,7 +28,7 @@ export async function demo(io: Io, name: string | undefined): Promise<number> {
   const chosen = DEMOS.find((one) => one.name === name);
   if (chosen === undefined) {
     const names = DEMOS.map((one) => one.name);
-    throw new UsageError(`There is no demonstration "${name}". ${suggest(name, names)}`);
+    throw new UsageError(msg`There is no demonstration "${name}". ${suggest(name, names)}`);
   }
   return interruptible((signal) => run(io, chosen, signal));
 }
@@ -84,8 +85,8 @@ async function run(io: Io, chosen: Demo, signal: AbortSignal): Promise<number> {
   showMoral(io, chosen, sound);
   if (written?.file === undefined) return EXIT.ok;
   const change = `${replayCommand(io, written.file).replace(' replay ', ' view ')} --serve`;
-  io.out(`  ${localize(io, `The whole run, as a page: ${io.colors.bold(written.page ?? '')}`)}`);
-  io.out(`  ${localize(io, `To experiment with it: ${change}`)}`);
+  io.out(`  ${localize(io, msg`The whole run, as a page: ${io.colors.bold(written.page ?? '')}`)}`);
+  io.out(`  ${localize(io, msg`To experiment with it: ${change}`)}`);
   return EXIT.ok;
 }
 

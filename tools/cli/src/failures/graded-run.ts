@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { NO_TRACE, runId, type LoadedImplementation, type RunHashes } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { localize, type Io } from '../terminal/io.ts';
@@ -23,15 +24,16 @@ export function compareWithGraded(
     const own = lab.standIns?.[id] ?? id;
     if (below.length > 0)
       reasons.push(
-        localize(io, `The grader used the ${own} that you handed in. Name it with --with ${id}=FOLDER`),
+        localize(io, msg`The grader used the ${own} that you handed in. Name it with --with ${id}=FOLDER`),
       );
     else if (reference !== undefined)
-      reasons.push(localize(io, `The grader used our ${id}. To use it too, add --with ${id}=reference`));
+      reasons.push(localize(io, msg`The grader used our ${id}. To use it too, add --with ${id}=reference`));
     else
       reasons.push(
         localize(
           io,
-          `The grader used our ${id}, which your course doesn't include. Your teacher has a page of the graded run.`,
+          msg`The grader used our ${id}, which your course doesn't include. Your teacher has a page of the
+              graded run.`,
         ),
       );
   }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   displayWidth,
   hundredths,
@@ -42,12 +43,12 @@ export function showHistory(io: Io, history: History, options: HistoryViewOption
   if (first !== undefined && changes.length < total) {
     const earlier = `--to ${(first.atUs / 1000).toFixed(2)}ms`;
     io.out('');
-    showProse(io, localize(io, `Showing the last ${changes.length} of ${total} changes.`), io.colors.bold);
+    showProse(io, localize(io, msg`Showing the last ${changes.length} of ${total} changes.`), io.colors.bold);
     // If all of these changes have one time, a range that ends there would show them again.
     const isOneTime = hundredths(first.atUs / 1000) === hundredths((changes.at(-1) ?? first).atUs / 1000);
     const advice = isOneTime
-      ? localize(io, `For the rest, add --last ${total}.`)
-      : localize(io, `For the rest, add ${earlier} or --last ${total}.`);
+      ? localize(io, msg`For the rest, add --last ${total}.`)
+      : localize(io, msg`For the rest, add ${earlier} or --last ${total}.`);
     showProse(io, advice, io.colors.bold);
   }
   if (history.hasObjects) {
@@ -77,8 +78,8 @@ function headingOf(io: Io, { field = '', node, fromMs, toMs }: HistoryQuery, tot
   const where = node === undefined ? localize(io, 'all nodes') : visibleText(node);
   const isWhole = fromMs === undefined && toMs === undefined;
   const when = isWhole ? '' : `\n${describeWindow(io, { fromMs: fromMs ?? 0, toMs: toMs ?? Infinity })}`;
-  if (total > 0) return localize(io, `Changes of ${name} on ${where}`) + when;
-  return localize(io, `No changes of ${name} on ${where}`) + when;
+  if (total > 0) return localize(io, msg`Changes of ${name} on ${where}`) + when;
+  return localize(io, msg`No changes of ${name} on ${where}`) + when;
 }
 
 function showEntries(io: Io, entries: readonly HistoryEntry[], index: LineIndex, wording: Wording): void {

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { RunResult } from '@lockstep/test-harness/suite';
 import { formatMs } from '@lockstep/test-harness/text';
 import {
@@ -151,13 +152,13 @@ export function showWindow(
   // The first line is the header.
   if (lines.length < 2) {
     const last = formatMs((trace.at(-1)?.atUs ?? 0) / 1000);
-    const end = localize(io, `; the last event of the run is at ${last}.`);
+    const end = localize(io, msg`; the last event of the run is at ${last}.`);
     const what = own.length === 0 ? ', nothing happens' : ', only minor events happen';
     io.out(`  ${stretch}${localize(io, what)}${end}`);
     return;
   }
   const down = downAt(trace, window, options.nodes);
-  const isDown = down.length === 0 ? '' : localize(io, ` (down at first: ${down.join(', ')})`);
+  const isDown = down.length === 0 ? '' : localize(io, msg` (down at first: ${down.join(', ')})`);
   io.out(`  ${localize(io, `${stretch}${isDown}: `).trimEnd()}`);
   showLines(io, lines);
   const remarks =
@@ -171,7 +172,7 @@ export function showWindow(
   if (cutAtUs === undefined) return;
   const next = `--from ${(window.toMs + 0.01).toFixed(2)}ms`;
   io.out(
-    io.colors.bold(`  ${localize(io, `The list stops after ${WINDOW_ROWS} events. To go on: ${next}`)}`),
+    io.colors.bold(`  ${localize(io, msg`The list stops after ${WINDOW_ROWS} events. To go on: ${next}`)}`),
   );
 }
 
@@ -243,7 +244,7 @@ export function eventsOf(node: string | undefined, trace: readonly TraceEvent[])
 export function checkNode(node: string | undefined, nodes: readonly string[]): void {
   if (node === undefined || nodes.length === 0 || nodes.includes(node)) return;
   const sorted = nodes.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
-  throw new UsageError(`This run has no node ${node}. Its nodes are ${sorted.join(', ')}.`);
+  throw new UsageError(msg`This run has no node ${node}. Its nodes are ${sorted.join(', ')}.`);
 }
 
 /** Names a window, as in "From 350 ms to the end". */
@@ -251,8 +252,8 @@ export function describeWindow(io: Io, { fromMs, toMs }: Window): string {
   return localize(
     io,
     Number.isFinite(toMs)
-      ? (`From ${milliseconds(fromMs)} to ${milliseconds(toMs)}` as const)
-      : (`From ${milliseconds(fromMs)} to the end` as const),
+      ? (msg`From ${milliseconds(fromMs)} to ${milliseconds(toMs)}` as const)
+      : (msg`From ${milliseconds(fromMs)} to the end` as const),
   );
 }
 
@@ -260,7 +261,7 @@ export function describeWindow(io: Io, { fromMs, toMs }: Window): string {
 export function showMissingStart(io: Io, [first]: readonly TraceEvent[], { fromMs }: Window): void {
   if (first === undefined || first.sequence <= 1 || first.atUs / 1000 < fromMs) return;
   io.out(
-    `  ${localize(io, `The run is too long to keep whole, so its recording begins at ${formatMs(first.atUs / 1000)}.`)}`,
+    `  ${localize(io, msg`The run is too long to keep whole, so its recording begins at ${formatMs(first.atUs / 1000)}.`)}`,
   );
 }
 

@@ -1,4 +1,5 @@
 /* Opening a failure never depends on repeating it. If its run can't be repeated, we show the record in its file. */
+import { msg } from '@lockstep/sentences';
 import { runId } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { headline, type Failure } from '@lockstep/test-harness/trace';
@@ -117,7 +118,7 @@ export function showOtherRun(io: Io, { row: { verdict } }: NewRun, command: stri
       : localize(io, 'The same code and seed now give another run, which fails too: ') +
           localize(io, headline(verdict)),
   );
-  io.out(localize(io, `To see that run: ${command} --rerun`));
+  io.out(localize(io, msg`To see that run: ${command} --rerun`));
 }
 
 /** Says whether a run is the one in the file. If it isn't, and nothing has changed, that is a bug in Lockstep. */
@@ -127,7 +128,7 @@ export async function compareWithRecord(io: Io, failure: Failure, { wanted, row 
   if (failure.traceHash === '')
     return remark(localize(io, 'Not compared with the recording: a run that kills its process has no hash.'));
   if (traceHash === failure.traceHash)
-    return remark(localize(io, `Trace hash: ${traceHash}, the same as when it was recorded.`));
+    return remark(localize(io, msg`Trace hash: ${traceHash}, the same as when it was recorded.`));
   if (whatChanged(failure, context).length === 0)
     throw asInternalError(
       `${failure.test.id} with seed ${failure.seed} gave ${traceHash}, and ${failure.traceHash} when recorded`,
@@ -135,5 +136,5 @@ export async function compareWithRecord(io: Io, failure: Failure, { wanted, row 
   remark(localize(io, 'This is a new run, not the one in the file.'));
   const isOtherCode = runId({ ...context, traceHash }) !== runId({ ...failure, traceHash });
   if (isOtherCode && (await hasSavedCode(failure, file)))
-    remark(localize(io, `To see the run that failed: ${replayCommand(io, file)} --recorded`));
+    remark(localize(io, msg`To see the run that failed: ${replayCommand(io, file)} --recorded`));
 }

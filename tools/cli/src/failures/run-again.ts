@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { markInspectSideEffects, jobBase, type LoadedImplementation } from '@lockstep/runs';
 import { runJob, type RequestedRun, type Job, type Row } from '@lockstep/test-harness/runner';
 import { thinningFor, type Failure, type FailureContext } from '@lockstep/test-harness/trace';
@@ -10,7 +11,7 @@ import type { Window } from './listing.ts';
 export class PlanMismatchError extends UsageError {
   constructor(test: string) {
     super(
-      `The plan of this run doesn't fit ${test}. It's damaged, or comes from another version of that test.`,
+      msg`The plan of this run doesn't fit ${test}. It's damaged, or comes from another version of that test.`,
     );
   }
 }

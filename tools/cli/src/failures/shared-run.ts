@@ -1,4 +1,5 @@
 /* Turns a link or a file from the site into a run on this machine. */
+import { msg } from '@lockstep/sentences';
 import { readLimited, writeWhole } from '@lockstep/files';
 import type { Files } from '@lockstep/handouts/files';
 import { engine, failureContext, findLayer, toJson } from '@lockstep/runs';
@@ -71,7 +72,7 @@ export async function runOfShared(
     suite: await suitesOf(lab, run, choice),
     io,
   });
-  if (code.impl !== undefined) io.out(localize(io, `The code of this run is in ${code.impl}.`));
+  if (code.impl !== undefined) io.out(localize(io, msg`The code of this run is in ${code.impl}.`));
   const [{ id, title, about } = { id: run.test, title: '', about: '' }] = chooseTests(loaded.lab, {
     pattern: run.test,
   });
@@ -95,7 +96,7 @@ export async function runOfShared(
 export function compareWithShared(io: Io, { sharedHash }: WantedRun, { traceHash }: Row): void {
   if (sharedHash === undefined) return;
   if (traceHash === sharedHash)
-    return io.out(localize(io, `Trace hash: ${traceHash}, the same as in the browser.`));
+    return io.out(localize(io, msg`Trace hash: ${traceHash}, the same as in the browser.`));
   io.err(
     io.errColors.yellow(
       localize(
@@ -126,8 +127,8 @@ async function suitesOf(lab: LabInfo, { test, files = {} }: SharedRun, choice: R
 function demandTrust(folder: string, { trust }: RunChoice): void {
   if (isTrusted(folder, trust)) return;
   throw new UsageError(
-    `This run has a test that its sender wrote, and tests aren't sandboxed. If you wrote it, or have read ` +
-      `the code in ${folder}, add --trust.`,
+    msg`This run has a test that its sender wrote, and tests aren't sandboxed. If you wrote it, or have read
+        the code in ${folder}, add --trust.`,
   );
 }
 
@@ -154,14 +155,16 @@ async function checkImports(lab: LabInfo, files: Files, tests: readonly string[]
 function unpack(files: Files): string {
   const entries = Object.entries(files);
   if (entries.length > INGEST_LIMITS.files)
-    throw new UsageError(`This run has more than ${INGEST_LIMITS.files} files, the limit for a submission.`);
+    throw new UsageError(
+      msg`This run has more than ${INGEST_LIMITS.files} files, the limit for a submission.`,
+    );
   const folder = join(FOLDER, digestSources(entries).slice(0, 12));
   for (const [path, text] of entries) {
     try {
       writeWhole(resolve(folder, path), text);
     } catch (error) {
       if (!IMPOSSIBLE_PATH.has((error as NodeJS.ErrnoException).code)) throw error;
-      throw new UsageError(`This run has a file that can't exist on this machine: ${path.slice(0, 200)}`);
+      throw new UsageError(msg`This run has a file that can't exist on this machine: ${path.slice(0, 200)}`);
     }
   }
   return folder;

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { engine, failureContext, findLayer, RUN_ID, type LoadedImplementation } from '@lockstep/runs';
 import { hasReference, type RequestedRun, type LabInfo } from '@lockstep/test-harness/runner';
 import {
@@ -45,7 +46,7 @@ export interface RunChoice extends Pick<
 /** The test of a failure file no longer exists, so no code can repeat its run. */
 export class MissingTest extends UsageError {
   constructor(id: string) {
-    super(`The test ${id} no longer exists.`);
+    super(msg`The test ${id} no longer exists.`);
   }
 }
 
@@ -84,7 +85,7 @@ export function isTestId(argument: string, options: RunChoice): boolean {
   if (isTest && options.rerun === true) throw new UsageError('--rerun works only with a failure file.');
   for (const name of ['seed', 'suite'] as const)
     if (!isTest && options[name] !== undefined)
-      throw new UsageError(`--${name} works only with a test id. A failure file already has its own.`);
+      throw new UsageError(msg`--${name} works only with a test id. A failure file already has its own.`);
   if (options.graded !== undefined && !(isTest && RUN_ID.test(options.graded)))
     throw new UsageError("--graded needs a test id, and the whole run id from your teacher's command.");
   return isTest;
@@ -148,7 +149,7 @@ function codeFor(
   io.err(
     localize(
       io,
-      `The failure came from ${visibleText(source.path ?? '.')}. This runs the code in ${around}.`,
+      msg`The failure came from ${visibleText(source.path ?? '.')}. This runs the code in ${around}.`,
     ),
   );
   return load(source, around);

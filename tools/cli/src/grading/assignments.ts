@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   GradingError,
   findAssignment,
@@ -26,10 +27,11 @@ export function chooseAssignment(read: ReadConfig, name: string | undefined): Re
   const { assignments = [] } = read;
   const names = assignments.map((one) => one.name);
   if (name === undefined && names.length === 0) return read;
-  if (name === undefined) throw new GradingError(`Add --assignment with one of these: ${names.join(', ')}.`);
+  if (name === undefined)
+    throw new GradingError(msg`Add --assignment with one of these: ${names.join(', ')}.`);
   const assignment = findAssignment(assignments, name);
   if (assignment !== undefined) return forAssignment(read, assignment);
-  throw new GradingError(`The settings of --config have no assignment "${name}". ${suggest(name, names)}`);
+  throw new GradingError(msg`The settings of --config have no assignment "${name}". ${suggest(name, names)}`);
 }
 
 /** A later week's code also passes an earlier week's tests, so only its folder's name reveals the mistake. */
@@ -41,16 +43,15 @@ export function doubtsOnFolders(
   return paths.flatMap((path) => {
     const inner = join(path, assignment.name);
     const holdsOthers = assignments.some((one) => one !== assignment && existsSync(join(path, one.name)));
-    if (holdsOthers && existsSync(inner)) return `${path} has a folder for each assignment. Grade ${inner}.`;
+    if (holdsOthers && existsSync(inner))
+      return msg`${path} has a folder for each assignment. Grade ${inner}.`;
     const named = assignments.filter(
       ({ name }) => compactName(name) === compactName(basename(resolve(path), '.zip')),
     );
     const [other] = named;
     if (other === undefined || named.includes(assignment)) return [];
-    return (
-      `${path} seems to hold the work for ${other.name}, so use "--assignment ${other.name}". If it's the work for ` +
-      `${assignment.name}, rename the folder.`
-    );
+    return msg`${path} seems to hold the work for ${other.name}, so use "--assignment ${other.name}". If it's the
+          work for ${assignment.name}, rename the folder.`;
   });
 }
 
@@ -58,7 +59,7 @@ export function doubtsOnFolders(
 export function settingsOfCourse(labs: readonly LabInfo[], name: string): ReadConfig {
   const lab = labOfAssignment(labs, name);
   if (lab === undefined)
-    throw new GradingError(`There is no assignment "${name}". Check its name, or add --config.`);
+    throw new GradingError(msg`There is no assignment "${name}". Check its name, or add --config.`);
   // A part that only Go has counts only if the settings name its tests.
   const { points = {} } = lab.course ?? {};
   const own = lab.parts.length === 0 ? { tests: Object.keys(points), points } : {};
@@ -115,7 +116,7 @@ export async function checkAssignments(
   for (const assignment of read.assignments ?? [])
     await checkAssignment(read, assignment, labs, published).catch((error: unknown) => {
       if (!(error instanceof GradingError) || (read.assignment ?? assignment) === assignment) throw error;
-      notes.push(`Fix this before you grade ${assignment.name}: ${error.message}`);
+      notes.push(msg`Fix this before you grade ${assignment.name}: ${error.message}`);
     });
   return notes;
 }
@@ -131,10 +132,10 @@ async function checkAssignment(
   const { name, lab, config } = assignment;
   const mistake = (text: string): Error => new GradingError(locate?.(['assignments', name], text) ?? text);
   if (brokenLabs.has(lab)) return;
-  if (!ids.includes(lab)) throw mistake(`There is no lab "${lab}". ${suggest(lab, ids)}`);
+  if (!ids.includes(lab)) throw mistake(msg`There is no lab "${lab}". ${suggest(lab, ids)}`);
   const isWholeLab = name.toLowerCase() === lab && assignments.filter((one) => one.lab === lab).length === 1;
   if (ids.includes(name.toLowerCase()) && !isWholeLab)
-    throw mistake(`Only a lab's single assignment can have the lab's name. Rename ${name}.`);
+    throw mistake(msg`Only a lab's single assignment can have the lab's name. Rename ${name}.`);
   // The hidden tests of a later week may not be written yet.
   if (!(config.labs?.[lab]?.suites ?? []).every((path) => existsSync(resolve(folder, path)))) return;
   const own = forAssignment(read, assignment);

@@ -1,4 +1,5 @@
 /* Collects the code that a class is compared with, and the code that it was given. */
+import { msg } from '@lockstep/sentences';
 import {
   GradingError,
   findSubmissions,
@@ -27,7 +28,7 @@ export async function baselineOf(
   const { course, with: others = [], ignore = [] } = read.config.similarity ?? {};
   const find = (path: string): string => {
     const folder = resolve(read.folder, path);
-    if (!existsSync(folder)) throw new GradingError(`similarity: there is no folder ${path}.`);
+    if (!existsSync(folder)) throw new GradingError(msg`similarity: there is no folder ${path}.`);
     return folder;
   };
   const known = await ourCode(lab, labs);
@@ -64,7 +65,7 @@ async function ourCode(lab: LabInfo, labs: readonly LabInfo[]): Promise<KnownCod
 }
 
 function knownExample(name: string, files: KnownCode['files']): KnownCode {
-  return { title: `our solution in the example ${name}`, name: `lockstep-example-${name}`, files };
+  return { title: msg`our solution in the example ${name}`, name: `lockstep-example-${name}`, files };
 }
 
 /** Returns as many of a path's parent folders as tell it from the other paths, such as `2025/`. */
@@ -126,11 +127,11 @@ function courseGiven(course: string, lab: LabInfo, labs: readonly LabInfo[]): Fi
 /** Later steps rewrite earlier ones, so a copy of one part may have little in common with the finished solution. */
 function knownStage({ part, version, example, files }: Stage): KnownCode {
   if (example !== undefined) return knownExample(example, new Map(Object.entries(files)));
-  const title = part === undefined ? 'our worked solution' : `our worked solution up to part ${part}`;
+  const title = part === undefined ? 'our worked solution' : msg`our worked solution up to part ${part}`;
   const releasedTitle =
     part === undefined
-      ? `our worked solution from ${version}`
-      : `our worked solution from ${version} up to part ${part}`;
+      ? msg`our worked solution from ${version}`
+      : msg`our worked solution from ${version} up to part ${part}`;
   const name = part === undefined ? 'lockstep-worked-solution' : `lockstep-worked-part-${part}`;
   return {
     title: version === undefined ? title : releasedTitle,
@@ -166,7 +167,7 @@ function codeIn(folder: string): Files {
 
 async function sourcesIn(path: string): Promise<Files> {
   const read = await engine.readSubmission({ name: basename(path), path });
-  if (!read.ok) throw new GradingError(`similarity: can't read ${path}. ${read.message}`);
+  if (!read.ok) throw new GradingError(msg`similarity: can't read ${path}. ${read.message}`);
   return new Map(read.sources.files.entries().filter(([file]) => isCode(file)));
 }
 

@@ -1,4 +1,5 @@
 /* Looks for doubts about a whole class, before anything runs. */
+import { msg } from '@lockstep/sentences';
 import {
   describeUnnamedConfigs,
   doubtOnExtraDays,
@@ -123,8 +124,8 @@ async function doubtOnAbsentLabs(list: ClassList): Promise<string[]> {
   if (absent.length === 0 || absent.length === list.labs.length) return [];
   const options = list.labs.flatMap((lab) => (absent.includes(lab) ? [] : `--lab ${lab.id}`));
   return [
-    `These labs count towards the total, but nobody handed them in: ${absent.map(({ id }) => id).join(', ')}. ` +
-      `Name each lab that counts, as in: ${options.join(' ')}`,
+    msg`These labs count towards the total, but nobody handed them in:
+        ${absent.map(({ id }) => id).join(', ')}. Name each lab that counts, as in: ${options.join(' ')}`,
   ];
 }
 
@@ -132,7 +133,7 @@ async function doubtOnAbsentLabs(list: ClassList): Promise<string[]> {
 function doubtsOnLabs(config: ReadConfig['config'], labs: readonly LabInfo[]): string[] {
   const known = labs.map(({ id }) => id);
   const others = Object.keys(config.labs ?? {}).filter((id) => !known.includes(id) && !brokenLabs.has(id));
-  return others.map((id) => `grading.yaml names an unknown lab, "${id}". ${suggest(id, known)}`);
+  return others.map((id) => msg`grading.yaml names an unknown lab, "${id}". ${suggest(id, known)}`);
 }
 
 /** A hidden test that passes without checking gives its points to everyone. */

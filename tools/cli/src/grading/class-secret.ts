@@ -2,6 +2,7 @@
  * Settings without a `secret` get a generated one, because students can compute the public seeds. Each secret is a
  * file named by its fingerprint. So two graders who each generated one can copy theirs to the other, and lose none.
  */
+import { msg } from '@lockstep/sentences';
 import { closeToOthers, writeWhole } from '@lockstep/files';
 import {
   GradingError,
@@ -90,8 +91,8 @@ function namedSecret({
   const graded = earlier === out.results ? earlier?.secretCheck : undefined;
   if (graded !== undefined && graded !== (text && secretCheck(text)) && !isFresh)
     throw new GradingError(
-      `The results in ${shortPath(out.path)} were graded with another course secret. Get that secret from whoever ` +
-        'graded them. To give the whole class new seeds, which can change points, add --fresh.',
+      msg`The results in ${shortPath(out.path)} were graded with another course secret. Get that secret from
+          whoever graded them. To give the whole class new seeds, which can change points, add --fresh.`,
     );
   const keep = (): void => {
     if (typeof secret === 'object' && 'file' in secret) closeToOthers(resolve(folder, secret.file));
@@ -101,9 +102,9 @@ function namedSecret({
 
 function missingSecret(home: string): GradingError {
   return new GradingError(
-    `This class was graded with a secret that isn't in ${shortPath(home)}. Copy that folder from whoever graded ` +
-      'first, or use their settings if those name a "secret". If the secret is lost, name a new one in the ' +
-      'settings and add --fresh, which can change points.',
+    msg`This class was graded with a secret that isn't in ${shortPath(home)}. Copy that folder from whoever
+        graded first, or use their settings if those name a "secret". If the secret is lost, name a new one in
+        the settings and add --fresh, which can change points.`,
   );
 }
 
@@ -135,8 +136,8 @@ function store(home: string, text: string): string {
     closeToOthers(home);
   } catch (error) {
     throw new GradingError(
-      `The class's secret can't be kept in ${shortPath(home)}. Make its folder writable, or name a "secret" in ` +
-        `the settings. The error was: ${(error as Error).message}`,
+      msg`The class's secret can't be kept in ${shortPath(home)}. Make its folder writable, or name a
+          "secret" in the settings. The error was: ${(error as Error).message}`,
     );
   }
   return file;

@@ -1,4 +1,5 @@
 /* Prints how two sets of terms differ. `grade`, `course --update` and `results export` all use these lines. */
+import { msg } from '@lockstep/sentences';
 import { findAssignment, type ReadConfig } from '@lockstep/grader';
 import { compareTerms, type Choice, type KnownTerms, type TermsDifference } from '@lockstep/grader/terms';
 import { publicationOf, type Publication } from './course-terms.ts';
@@ -13,7 +14,7 @@ export function linesOf(differences: readonly TermsDifference[]): string[] {
   return [...fields].flatMap((field) => {
     const all = differences.filter((one) => one.field === field);
     const more = all.length - SHOWN_TESTS;
-    return [...all.slice(0, SHOWN_TESTS).map(lineOf), ...(more > 0 ? [`  … and ${more} more`] : [])];
+    return [...all.slice(0, SHOWN_TESTS).map(lineOf), ...(more > 0 ? [msg`  … and ${more} more`] : [])];
   });
 }
 
@@ -59,12 +60,10 @@ export function doubtsOnPublished(labs: readonly GradedLab[], told: TermsSources
     const own = publicationOf(published, graded.lab, assignment);
     if (own !== undefined) return doubtsOnDifferences(name, own, graded, told);
     if (read.assignment?.isReleased === true)
-      return `The settings release ${name}, but students don't have it. Update the course: ${courseCommand(file)}`;
+      return msg`The settings release ${name}, but students don't have it. Update the course: ${courseCommand(file)}`;
     if (isSettled(graded)) return [];
-    return (
-      `The course doesn't have ${name}, so students weren't told its terms. Release it, and update the course. To ` +
-      `grade it without the course, add "testsFrom: ${version}" to ${name}.`
-    );
+    return msg`The course doesn't have ${name}, so students weren't told its terms. Release it, and update the
+          course. To grade it without the course, add "testsFrom: ${version}" to ${name}.`;
   });
   return [...ofLabs, ...doubtOnWithdrawn(told)];
 }
@@ -76,7 +75,7 @@ export function notesOnNoRecord(labs: readonly GradedLab[], { published, read }:
     .filter((graded) => !isSettled(graded))
     .map(({ lab, terms }) => {
       const [name, { version }] = [read.assignment?.name ?? lab, terms.catalogue];
-      return `There is no record of a course, so ${name} is graded on the tests of Lockstep ${version}.`;
+      return msg`There is no record of a course, so ${name} is graded on the tests of Lockstep ${version}.`;
     });
 }
 
@@ -85,10 +84,8 @@ function isSettled({ reason }: GradedLab): boolean {
 }
 
 function doubtOnLostRecord(file: string): string {
-  return (
-    `This term has a course, but ${lockFileOf(file)} is missing. Put it back beside the settings, or write it ` +
-    `again: ${courseCommand(file)}`
-  );
+  return msg`This term has a course, but ${lockFileOf(file)} is missing. Put it back beside the settings, or write
+        it again: ${courseCommand(file)}`;
 }
 
 function doubtsOnDifferences(
@@ -100,7 +97,7 @@ function doubtsOnDifferences(
   const lines = linesOf(compareTerms(published, graded.terms));
   if (lines.length === 0) return [];
   return [
-    `Students were told other terms for ${name} (course → grader):`,
+    msg`Students were told other terms for ${name} (course → grader):`,
     ...lines,
     adviceOn(name, published, graded, told),
   ];
@@ -114,14 +111,13 @@ function adviceOn(
 ): string {
   const [ours, theirs] = [terms.catalogue.version, published.catalogue.version];
   if (reason === 'graded' && ours !== theirs)
-    return (
-      `${name} was graded on the tests of ${ours}, but students have those of ${theirs}. ` +
-      `To grade it on theirs, add "testsFrom: ${theirs}" to ${name}.`
-    );
+    return msg`${name} was graded on the tests of ${ours}, but students have those of ${theirs}. To grade it on
+          theirs, add "testsFrom: ${theirs}" to ${name}.`;
   const command = courseCommand(told.file);
   return told.hasOptions
-    ? `Instead of --suite and --below, set "suites" and "layers" in the settings. Then update the course: ${command}`
-    : `If the course is right, correct the settings and grade again. Otherwise, update the course: ${command}`;
+    ? msg`Instead of --suite and --below, set "suites" and "layers" in the settings. Then update the course:
+        ${command}`
+    : msg`If the course is right, correct the settings and grade again. Otherwise, update the course: ${command}`;
 }
 
 /** Settings that lack a released assignment are probably an old copy. */
@@ -131,7 +127,7 @@ function doubtOnWithdrawn({ published = [], read: { assignments }, file }: Terms
   const withdrawn = names.filter((name) => findAssignment(assignments, name)?.isReleased !== true);
   if (withdrawn.length === 0) return [];
   return [
-    `Students have these assignments, but the settings don't release them: ${withdrawn.join(', ')}. ` +
-      `If the settings are an old copy, get the current ones. Otherwise, update the course: ${courseCommand(file)}`,
+    msg`Students have these assignments, but the settings don't release them: ${withdrawn.join(', ')}. If the
+        settings are an old copy, get the current ones. Otherwise, update the course: ${courseCommand(file)}`,
   ];
 }

@@ -1,4 +1,5 @@
 /* The record of what students were told. `lockstep course` keeps it beside the settings, for the grader. */
+import { msg } from '@lockstep/sentences';
 import { SizeLimitError, writeWhole } from '@lockstep/files';
 import { GradingError, type ReadConfig } from '@lockstep/grader';
 import { readJson, toJson } from '@lockstep/runs';
@@ -48,7 +49,7 @@ export function readLock(config: string): Lock | undefined {
   } catch (error) {
     if (error instanceof SizeLimitError) throw error;
     throw new GradingError(
-      `${file} is damaged. To write it again, run "lockstep course" with --update and --config.`,
+      msg`${file} is damaged. To write it again, run "lockstep course" with --update and --config.`,
     );
   }
 }

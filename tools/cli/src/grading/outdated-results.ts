@@ -1,4 +1,5 @@
 /* Finds out whether grading again would change a folder's results, without running anything. */
+import { msg } from '@lockstep/sentences';
 import {
   GradingError,
   checkTermDays,
@@ -63,7 +64,7 @@ export async function refuseOutdated(folder: ResultsFolder): Promise<string[]> {
   const { results } = folder;
   if (existsSync(folder.unfinished.path))
     throw new GradingError(
-      `A grading in ${shortPath(folder.path)} hasn't finished. Wait for it, or run its command again.`,
+      msg`A grading in ${shortPath(folder.path)} hasn't finished. Wait for it, or run its command again.`,
     );
   const earlier = (results?.termLateDays?.earlier ?? []).map((path) => resolve(folder.path, path));
   const all: Findings[] = [];
@@ -72,8 +73,8 @@ export async function refuseOutdated(folder: ResultsFolder): Promise<string[]> {
   const doubts = all.flatMap((one) => one.doubts ?? []);
   if (doubts.length > 0 && folder.origin !== folder.path)
     doubts.push(
-      `These results were moved from ${shortPath(folder.origin)}. If the settings there are another term's now, ` +
-        'add --as-graded.',
+      msg`These results were moved from ${shortPath(folder.origin)}. If the settings there are another term's
+          now, add --as-graded.`,
     );
   refuseDoubts(doubts);
   return [...all.flatMap(({ notes = [] }) => notes), ...(results ? checkTermDays(results, folder.path) : [])];
@@ -85,7 +86,8 @@ async function checkFolder(folder: ResultsFolder, isEarlier: boolean): Promise<F
   if (results === undefined || file === undefined) return {};
   const where = shortPath(folder.path);
   // Results must still open when their term's folder is gone.
-  if (!existsSync(file)) return { notes: [`There is no ${file}, so ${where} is exported as it was graded.`] };
+  if (!existsSync(file))
+    return { notes: [msg`There is no ${file}, so ${where} is exported as it was graded.`] };
   const graded = { folder, results };
   try {
     const read = narrowed(readGradingConfig(file), graded);
@@ -103,7 +105,7 @@ async function checkFolder(folder: ResultsFolder, isEarlier: boolean): Promise<F
     return { doubts: [...ofCourse, ...ofLists, ...doubtOnTrial(folder, read), ...now.doubts], notes };
   } catch (error) {
     if (!(error instanceof GradingError || error instanceof UsageError)) throw error;
-    return { doubts: [`Can't check whether ${where} is up to date: ${error.message}`] };
+    return { doubts: [msg`Can't check whether ${where} is up to date: ${error.message}`] };
   }
 }
 
@@ -133,8 +135,8 @@ function narrowed(read: ReadConfig, { folder, results }: Graded): ReadConfig {
   const own = assignments.find((one) => one.results === folder.origin) ?? findAssignment(assignments, name);
   if (own === undefined)
     throw new GradingError(
-      `The settings have no assignment "${name}". If you renamed it, name its folder under its "results". ` +
-        'Otherwise, add --as-graded.',
+      msg`The settings have no assignment "${name}". If you renamed it, name its folder under its "results".
+          Otherwise, add --as-graded.`,
     );
   return forAssignment(read, own);
 }
@@ -175,10 +177,10 @@ function doubtsOnChanges({ folder, results }: Graded, now: Grading): string[] {
   const lines = [...linesOf(differences), ...linesOnLists(results, now), ...lost.map((line) => `  ${line}`)];
   if (lines.length === 0) return [];
   return [
-    `The settings or lists have changed since ${where} was graded (then → now):`,
+    msg`The settings or lists have changed since ${where} was graded (then → now):`,
     ...lines,
     'If a colleague graded these results, first copy their settings and lists, or you lose their changes.',
-    `Grade the class into ${where} again. If these changes are for other work, undo them instead.`,
+    msg`Grade the class into ${where} again. If these changes are for other work, undo them instead.`,
   ];
 }
 
@@ -216,10 +218,10 @@ function linesOnLists(results: Results, now: Grading): string[] {
   // An autograder has all overrides, but only one student.
   const unknown = submissions.length > 1 ? overriddenWithoutRow(submissions, now) : [];
   return [
-    ...(overrides.length > 0 ? [`  the overrides of ${overrides.join(', ')}`] : []),
-    ...(accepted.length > 0 ? [`  what "accept" says about ${accepted.map(fullName).join(', ')}`] : []),
-    ...(unknown.length > 0 ? [`  overrides of students without a result: ${unknown.join(', ')}`] : []),
-    ...(roster.length > 0 ? [`  the submission times, extensions or groups of ${roster.join(', ')}`] : []),
+    ...(overrides.length > 0 ? [msg`  the overrides of ${overrides.join(', ')}`] : []),
+    ...(accepted.length > 0 ? [msg`  what "accept" says about ${accepted.map(fullName).join(', ')}`] : []),
+    ...(unknown.length > 0 ? [msg`  overrides of students without a result: ${unknown.join(', ')}`] : []),
+    ...(roster.length > 0 ? [msg`  the submission times, extensions or groups of ${roster.join(', ')}`] : []),
   ];
 }
 
@@ -234,8 +236,8 @@ function doubtOnTrial(folder: ResultsFolder, { assignment }: ReadConfig): string
   );
   if (lacking.length === 0) return [];
   return [
-    `${shortPath(folder.path)} lacks the corrections of ${lacking.join(', ')}. ` +
-      `Export from ${shortPath(assignment.results)}, which has them.`,
+    msg`${shortPath(folder.path)} lacks the corrections of ${lacking.join(', ')}. Export from
+        ${shortPath(assignment.results)}, which has them.`,
   ];
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   previousClassResults,
   doubtsOnLostResults,
@@ -203,7 +204,9 @@ function settingsFor(folder: ResultsFolder, labs: readonly LabInfo[], options: G
     findAssignment(assignments, folder.results?.assignment ?? '');
   const read = chooseAssignment(whole, options.assignment ?? owner?.name);
   if (owner !== undefined && owner !== read.assignment)
-    throw new UsageError(`${shortPath(folder.path)} is for the results of ${owner.name}. Leave out --out.`);
+    throw new UsageError(
+      msg`${shortPath(folder.path)} is for the results of ${owner.name}. Leave out --out.`,
+    );
   if (read.assignment && options.lab?.some((id) => id !== read.assignment?.lab) === true)
     throw new UsageError('These settings have assignments, so use --assignment instead of --lab.');
   return read;
@@ -231,7 +234,7 @@ function suitesOf(choices: readonly string[], labs: readonly LabInfo[]): Record<
     const lab = named ?? (labs.length === 1 ? labs[0] : undefined);
     if (lab === undefined) {
       const ids = labs.map(({ id }) => id).join(', ');
-      throw new UsageError(`Which lab is --suite ${choice} for (${ids})? Write it as LAB=PATH.`);
+      throw new UsageError(msg`Which lab is --suite ${choice} for (${ids})? Write it as LAB=PATH.`);
     }
     const path = named === undefined ? choice : choice.slice(named.id.length + 1);
     (suites[lab.id] ??= []).push(...suiteFiles([path], process.cwd()));
@@ -244,5 +247,5 @@ export function earlierResults(file: string): Results {
   const isFolder = statSync(file, { throwIfNoEntry: false })?.isDirectory() === true;
   const results = readResults(isFolder ? join(file, 'results.json') : file);
   if (results !== undefined) return results;
-  throw new UsageError(`Can't read results from ${file}. Pass the results.json of an earlier grading.`);
+  throw new UsageError(msg`Can't read results from ${file}. Pass the results.json of an earlier grading.`);
 }

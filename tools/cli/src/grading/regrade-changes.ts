@@ -1,4 +1,5 @@
 /* A graded class keeps its terms, overrides and extensions, because the settings at hand may be an old copy. */
+import { msg } from '@lockstep/sentences';
 import type { Grading, Results, ResultsFolder, Submission } from '@lockstep/grader';
 import {
   changedGroups,
@@ -39,14 +40,14 @@ export async function doubtsOnRegrade(regrading: Regrading): Promise<string[]> {
     lines.length === 0
       ? []
       : [
-          `The class in ${where} was graded with other settings or lists (then → now):`,
+          msg`The class in ${where} was graded with other settings or lists (then → now):`,
           ...lines,
           "If your settings or lists are an old copy, get the current ones, such as a colleague's.",
         ];
   const groups = changedGroups(results.submissions, grading);
   if (groups.length > 0)
     doubts.push(
-      `The groups have changed since ${where} was graded (then → now):`,
+      msg`The groups have changed since ${where} was graded (then → now):`,
       ...groups.map((line) => `  ${line}`),
       "If the new groups are for later work, name the former list as `groups` in this assignment's `roster`.",
     );
@@ -56,8 +57,8 @@ export async function doubtsOnRegrade(regrading: Regrading): Promise<string[]> {
     const { compared, changed } = await countChangedCode(engine, lab, submissions, times);
     if (changed > 1 && changed * 2 > compared)
       doubts.push(
-        `The code of ${changed} of ${compared} submissions has changed since ${where} was graded. ` +
-          "If this is another week's download, grade the right folder.",
+        msg`The code of ${changed} of ${compared} submissions has changed since ${where} was graded. If this
+            is another week's download, grade the right folder.`,
       );
   }
   return doubts.length === 0 ? [] : [...new Set(doubts), 'If you mean these changes, add --confirm-changes.'];

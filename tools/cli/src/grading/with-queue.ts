@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { FolderOptions } from '@lockstep/grader';
 import { engine, type Engine } from '@lockstep/runs';
 import { cacheFolderHere, hasWildcard } from '@lockstep/test-harness/programs';
@@ -54,7 +55,8 @@ export async function withGradingBackend<T>(
 export function refuseWildcardCache(cache: string = cacheFolderHere()): void {
   if (hasWildcard(cache))
     throw new UsageError(
-      `The sandbox can't protect a cache with a * in its path: ${cache}. Set LOCKSTEP_CACHE to another folder.`,
+      msg`The sandbox can't protect a cache with a * in its path: ${cache}. Set LOCKSTEP_CACHE to another
+          folder.`,
     );
 }
 
@@ -73,10 +75,10 @@ export function describeSandbox(
   walls: readonly string[] = sandboxLayers(),
   refusal: string | undefined = bubblewrapRefusal(),
 ): string[] {
-  const layers = `operating system sandbox: ${walls.length === 0 ? 'none on this machine' : walls.join(', ')}`;
+  const layers = msg`operating system sandbox: ${walls.length === 0 ? 'none on this machine' : walls.join(', ')}`;
   if (refusal === undefined) return [layers];
   return [
     layers,
-    `bwrap isn't used, because it failed with "${refusal}". It needs user namespaces; see docs/sandbox.md.`,
+    msg`bwrap isn't used, because it failed with "${refusal}". It needs user namespaces; see docs/sandbox.md.`,
   ];
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   check,
   describeOperation,
@@ -48,7 +49,7 @@ export async function checkHistory(io: Io, file: string, options: CheckOptions):
   const { reader, history } = recorded;
   const model = withInitial(recorded.model, options.initial);
   const skipped = reader.skippedFields.map((name) => JSON.stringify(name)).join(', ');
-  if (skipped !== '') io.err(visibleText(localize(io, `${file}: skipped unknown fields: ${skipped}`)));
+  if (skipped !== '') io.err(visibleText(localize(io, msg`${file}: skipped unknown fields: ${skipped}`)));
   requireEvidence(file, recorded);
   const began = performance.now();
   const time =
@@ -77,7 +78,8 @@ function pictureFor({ html, drawsViolationsOnly }: CheckOptions, { verdict }: Ve
 
 function withInitial(model: SomeModel, initial: string | undefined): SomeModel {
   if (initial === undefined) return model;
-  if (!isRegister(model)) throw new UsageError(`--initial is for registers, but the model is ${model.name}.`);
+  if (!isRegister(model))
+    throw new UsageError(msg`--initial is for registers, but the model is ${model.name}.`);
   return startingAt(model, parseScalar(initial)) as SomeModel;
 }
 
@@ -174,19 +176,19 @@ function show(io: Io, found: Found, options: CheckOptions): void {
   const { bold, green, red, yellow, dim } = io.colors;
   const paint = { linearizable: green, violated: red, unknown: yellow }[verdict.verdict];
   const [operations, took] = [history.length, milliseconds.toFixed(1)];
-  const size = localize(io, `${operations} operations, model ${model.name}, checked in ${took} ms`);
+  const size = localize(io, msg`${operations} operations, model ${model.name}, checked in ${took} ms`);
   io.out(`${bold(paint(verdict.verdict))}  ${file}: ${size}`);
   if (verdict.verdict === 'unknown') {
     const limit = verdict.reached === 'configurations' ? 'memory' : verdict.reached;
     io.out(
-      localize(io, `The check hit its ${limit} limit after ${verdict.steps} steps. This is not a pass.`),
+      localize(io, msg`The check hit its ${limit} limit after ${verdict.steps} steps. This is not a pass.`),
     );
   }
   if (verdict.verdict === 'violated' && explanation === undefined)
     io.out(
       localize(
         io,
-        `The operations on ${visibleText(JSON.stringify(verdict.partition))} are not linearizable.`,
+        msg`The operations on ${visibleText(JSON.stringify(verdict.partition))} are not linearizable.`,
       ),
     );
   if (explanation !== undefined) {
@@ -196,7 +198,7 @@ function show(io: Io, found: Found, options: CheckOptions): void {
     if (cited.length > MAX_LISTED)
       io.out(
         dim(
-          `  ${localize(io, `Showing the last ${MAX_LISTED} of ${cited.length} operations. --json lists all.`)}`,
+          `  ${localize(io, msg`Showing the last ${MAX_LISTED} of ${cited.length} operations. --json lists all.`)}`,
         ),
       );
     for (const index of cited.slice(-MAX_LISTED)) {
@@ -218,8 +220,8 @@ function show(io: Io, found: Found, options: CheckOptions): void {
 
 function describePrefix({ prefixLength, isEarliest }: Explanation, operations: number): string {
   return isEarliest
-    ? `The longest linearizable prefix has ${prefixLength} of ${operations} operations.`
-    : `The longest linearizable prefix has at most ${prefixLength} of ${operations} operations.`;
+    ? msg`The longest linearizable prefix has ${prefixLength} of ${operations} operations.`
+    : msg`The longest linearizable prefix has at most ${prefixLength} of ${operations} operations.`;
 }
 
 /** Two conventions can make a correct register look broken. */

@@ -1,4 +1,5 @@
 /* Tells how much of a history could have contradicted the model. */
+import { msg } from '@lockstep/sentences';
 import { mutex, type Operation, type SomeModel } from '@lockstep/linearizability';
 import { UsageError } from '../terminal/exit.ts';
 import type { RecordedHistory } from './read-history.ts';
@@ -12,12 +13,12 @@ function canFail(model: SomeModel, { ret, output }: Operation<unknown, unknown>)
 export function requireEvidence(file: string, { model, history, reader }: RecordedHistory): void {
   if (history.some((operation) => canFail(model, operation))) return;
   if (history.some(({ ret }) => ret !== undefined))
-    throw new UsageError(`${file} has no read that returned, so there is nothing to check.`);
+    throw new UsageError(msg`${file} has no read that returned, so there is nothing to check.`);
   if (history.length > 0)
-    throw new UsageError(`${file} has no operation that returned, so there is nothing to check.`);
+    throw new UsageError(msg`${file} has no operation that returned, so there is nothing to check.`);
   if (reader.failed > 0)
-    throw new UsageError(`${file} has only failed operations, so there is nothing to check.`);
-  throw new UsageError(`${file} has no operations, so there is nothing to check.`);
+    throw new UsageError(msg`${file} has only failed operations, so there is nothing to check.`);
+  throw new UsageError(msg`${file} has no operations, so there is nothing to check.`);
 }
 
 /** Names the parts of a history that the verdict "linearizable" says nothing about. */
@@ -35,9 +36,10 @@ export function gapsIn({ model, history, reader }: RecordedHistory): string[] {
   }
   const [pending, unread] = [history.length - returned, keys.size - readKeys.size];
   return [
-    reader.failed > 0 && `Failed operations, which were left out: ${reader.failed}.`,
-    pending > 0 && `Operations that never returned, and so can't be wrong: ${pending} of ${history.length}.`,
-    unread > 0 && `Keys that were never read, and so weren't checked: ${unread} of ${keys.size}.`,
+    reader.failed > 0 && msg`Failed operations, which were left out: ${reader.failed}.`,
+    pending > 0 &&
+      msg`Operations that never returned, and so can't be wrong: ${pending} of ${history.length}.`,
+    unread > 0 && msg`Keys that were never read, and so weren't checked: ${unread} of ${keys.size}.`,
     returned > 1 &&
       lastCall <= firstReturn &&
       'All operations overlap in time, so any order was allowed. Is the clock too coarse?',

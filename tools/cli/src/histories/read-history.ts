@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   formatNamed,
   HistoryReader,
@@ -41,7 +42,7 @@ export async function readHistory(file: string, { model, encoding }: ReadOptions
   const format = model === undefined ? undefined : findFormat(model);
   if (encoding !== undefined && encodingNamed(encoding) === undefined)
     throw new UsageError(
-      `There is no encoding ${encoding}. Use a name such as windows-1252, gbk or shift_jis.`,
+      msg`There is no encoding ${encoding}. Use a name such as windows-1252, gbk or shift_jis.`,
     );
   const bytes = file === '-' ? process.stdin : createReadStream(file, { highWaterMark: PIECE_BYTES });
   const pieces = decodeStream(bytes, { encoding });
@@ -51,15 +52,15 @@ export async function readHistory(file: string, { model, encoding }: ReadOptions
     if (syntax === undefined) return await readOurs(head, pieces, format ?? findFormat('kv'));
     const text = head + (await take(pieces, MAX_JEPSEN_MB * 1e6));
     if (text.length < MAX_JEPSEN_MB * 1e6) return readJepsens(text, syntax, format);
-    throw new UsageError(`${file} is larger than ${MAX_JEPSEN_MB} MB, the limit for a Jepsen history.`);
+    throw new UsageError(msg`${file} is larger than ${MAX_JEPSEN_MB} MB, the limit for a Jepsen history.`);
   } catch (error) {
     if (error instanceof UnreadableText) throw new UsageError(error.describe(file, '--encoding'));
     if (error instanceof MalformedLine)
-      throw new UsageError(`${file}, line ${error.line}: ${shortened(error.reason)}.`);
+      throw new UsageError(msg`${file}, line ${error.line}: ${shortened(error.reason)}.`);
     if (error instanceof UnusableEntry)
       throw new UsageError(`${file}, ${error.place}: ${shortened(error.message)}.`);
     if (error instanceof Error && 'code' in error)
-      throw new UsageError(`${file} cannot be read: ${error.message}.`);
+      throw new UsageError(msg`${file} cannot be read: ${error.message}.`);
     throw error;
   } finally {
     await pieces.return();
@@ -74,7 +75,7 @@ function shortened(reason: string): string {
 function findFormat(model: string): SomeFormat {
   const format = formatNamed(model);
   if (format !== undefined) return format;
-  throw new UsageError(`There is no model ${model}: choose from ${modelNames.join(', ')}.`);
+  throw new UsageError(msg`There is no model ${model}: choose from ${modelNames.join(', ')}.`);
 }
 
 /** Reads pieces until the text has this length or the file ends. */

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { PatchError, readBug, type Bug } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync } from 'node:fs';
@@ -22,7 +23,7 @@ export function readCatalogue(lab: LabInfo, wanted?: readonly string[]): Catalog
   const ids = names.map((name) => name.replace(/\.json$/, '')).sort();
   const unknown = wanted?.find((id) => !ids.includes(id));
   if (unknown !== undefined)
-    throw new UsageError(`${lab.title} has no bug "${unknown}". ${suggest(unknown, ids)}`);
+    throw new UsageError(msg`${lab.title} has no bug "${unknown}". ${suggest(unknown, ids)}`);
   return ids
     .filter((id) => wanted === undefined || wanted.includes(id))
     .map((id) => {

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { workedSteps, type WorkedStep } from '@lockstep/handouts/worked-solution';
 import { designIn } from '@lockstep/handouts/design';
 import { findSteps, type Step } from '@lockstep/handouts/steps';
@@ -30,7 +31,7 @@ export function chooseStep(io: Io, lab: LabInfo, typed: string): ChosenStep {
   const [step] = pieces;
   if (step === undefined)
     throw new UsageError(
-      `${lab.id} has no step "${typed}". Its steps are ${steps.map(({ id }) => id).join(', ')}.`,
+      msg`${lab.id} has no step "${typed}". Its steps are ${steps.map(({ id }) => id).join(', ')}.`,
     );
   const id = pieces.length > 1 ? withoutPiece(step.id) : step.id;
   const at = steps.indexOf(step);
@@ -39,7 +40,7 @@ export function chooseStep(io: Io, lab: LabInfo, typed: string): ChosenStep {
   const lettered = [...wholeIds].filter((one) => /^(\d+)[a-z]$/.exec(one)?.[1] === number);
   const continues = number !== undefined && lettered.length > 1;
   if (continues)
-    io.err(localize(io, `Step ${number} is split into ${lettered.join(', ')}. This is only ${id}.`));
+    io.err(localize(io, msg`Step ${number} is split into ${lettered.join(', ')}. This is only ${id}.`));
   return { step, pieces, id, previous: steps[at - 1], next: steps[at + pieces.length], continues };
 }
 
@@ -52,8 +53,8 @@ export function solutionTo(lab: LabInfo, step: Step): WorkedStep {
   const worked = workedSteps(readSolution(lab.folder)).find(({ id }) => id === step.id);
   if (worked !== undefined) return worked;
   throw new UsageError(
-    `This copy of Lockstep doesn't have the solution to step ${step.id}. ` +
-      'In a course, your teacher decides when to release it.',
+    msg`This copy of Lockstep doesn't have the solution to step ${step.id}. In a course, your teacher decides
+        when to release it.`,
   );
 }
 
@@ -64,11 +65,11 @@ export function offerMistakes(io: Io, lab: LabInfo, id: string, pieces: readonly
   const command = nextCommand(io, `mistakes ${lab.id} --step ${id}`);
   if (pieces.some(({ text }) => designIn(text) !== undefined))
     io.out(`${localize(io, "If you're stuck, the common mistakes narrow down the answer:")}\n  ${command}`);
-  else io.out(localize(io, `Common mistakes in step ${id}: ${command}`));
+  else io.out(localize(io, msg`Common mistakes in step ${id}: ${command}`));
 }
 
 /** Prints the command that shows a step's solution, if this installation has it. */
 export function offerSolution(io: Io, lab: LabInfo, step: string): void {
   if (storedSteps(lab.folder).some((id) => `${id}.`.startsWith(`${step}.`)))
-    io.out(localize(io, `If you're stuck: ${nextCommand(io, `solution ${lab.id} --step ${step}`)}`));
+    io.out(localize(io, msg`If you're stuck: ${nextCommand(io, `solution ${lab.id} --step ${step}`)}`));
 }

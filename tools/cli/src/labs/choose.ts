@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { describeSkipped, engine, testsOf } from '@lockstep/runs';
 import { PACKAGE_LABS, type CoursePackage, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';
@@ -21,15 +22,16 @@ export function findLab(labs: readonly LabInfo[], name: string): LabInfo {
   if (lab !== undefined) return lab;
   refuseBroken(PACKAGE_LABS.get(name)?.id ?? name);
   const owner = labOfAssignment(labs, name);
-  if (owner !== undefined) throw new UsageError(`${name} is an assignment. Name its lab here: ${owner.id}.`);
+  if (owner !== undefined)
+    throw new UsageError(msg`${name} is an assignment. Name its lab here: ${owner.id}.`);
   const parent = labs.find(({ id }) => name.startsWith(`${id}/`) && name !== `${id}/`);
   if (parent !== undefined)
     throw new UsageError(
-      `"${name}" isn't a lab. To choose tests, use lockstep test ${parent.id} --test ${name}`,
+      msg`"${name}" isn't a lab. To choose tests, use lockstep test ${parent.id} --test ${name}`,
     );
   const assignments = labs.flatMap(({ course }) => course?.assignments ?? []);
   const ids = [...labs.map(({ id }) => id), ...assignments.flatMap(({ assignment }) => assignment ?? [])];
-  throw new UsageError(`There is no lab "${name}". ${suggest(name, ids)}`);
+  throw new UsageError(msg`There is no lab "${name}". ${suggest(name, ids)}`);
 }
 
 /** Finds a lab, or an assignment with only its own tests. */
@@ -119,7 +121,7 @@ export function skippedOf(
 /** Keeps the general tests, which don't target a particular bug. */
 export function generalOf({ title }: LabInfo, tests: readonly TestInfo[]): TestInfo[] {
   const chosen = tests.filter(({ general }) => general === true);
-  if (chosen.length === 0) throw new UsageError(`${title} has no general tests.`);
+  if (chosen.length === 0) throw new UsageError(msg`${title} has no general tests.`);
   return chosen;
 }
 
@@ -130,7 +132,7 @@ function partOf(lab: LabInfo, id: string): LabInfo['parts'] {
   if (part !== undefined) return [part];
   if (skippedOf(lab, { part: id }).length > 0) return [];
   const ids = parts.map((one) => one.id);
-  throw new UsageError(`${title} has no part "${id}". ${suggest(wanted, ids)}`);
+  throw new UsageError(msg`${title} has no part "${id}". ${suggest(wanted, ids)}`);
 }
 
 function matching(lab: LabInfo, tests: readonly TestInfo[], pattern: string): TestInfo[] {
@@ -144,7 +146,7 @@ function matching(lab: LabInfo, tests: readonly TestInfo[], pattern: string): Te
   if (begun.length > 0 || skippedOf(lab, { pattern }).length > 0) return begun;
   const ids = tests.map(({ id }) => id);
   throw new UsageError(
-    `${lab.course?.assignment ?? lab.title} has no test "${pattern}". ${suggest(pattern, ids)}`,
+    msg`${lab.course?.assignment ?? lab.title} has no test "${pattern}". ${suggest(pattern, ids)}`,
   );
 }
 

@@ -1,4 +1,5 @@
 /* Reads the students' edition in a course's folder. */
+import { msg } from '@lockstep/sentences';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { list } from 'tar';
@@ -51,8 +52,8 @@ async function unpack(file: string): Promise<Map<string, string>> {
     });
   } catch (error) {
     throw new UsageError(
-      `Can't read ${shortPath(file)}: ${(error as Error).message}. Restore it from Git, because the update needs ` +
-        'it to find your edits.',
+      msg`Can't read ${shortPath(file)}: ${(error as Error).message}. Restore it from Git, because the update
+          needs it to find your edits.`,
     );
   }
   return files;

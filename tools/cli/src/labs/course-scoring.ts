@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { partOfTest, sum } from '@lockstep/runs';
 import type { CourseScoring, LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { localize, type Io } from '../terminal/io.ts';
@@ -27,7 +28,10 @@ export function suggestNewSeeds(io: Io, lab: LabInfo): string {
   const { seeds } = scoringOf(lab);
   return seeds === undefined
     ? localize(io, 'The grader uses other seeds. To look for a rare failure first:')
-    : localize(io, `The grader uses other seeds, ${seeds} for each test. To look for a rare failure first:`);
+    : localize(
+        io,
+        msg`The grader uses other seeds, ${seeds} for each test. To look for a rare failure first:`,
+      );
 }
 
 const HIDDEN: TestInfo = { id: '', title: '', about: '', points: 0, servers: 0, course: [], situations: {} };

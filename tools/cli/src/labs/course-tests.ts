@@ -1,4 +1,5 @@
 /* Lets students choose tests by the names and parts of MIT's course. */
+import { msg } from '@lockstep/sentences';
 import { testsOf } from '@lockstep/runs';
 import type { CourseTest, LabInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';
@@ -36,7 +37,7 @@ export function inOurNames(lab: LabInfo, { part, pattern, run, within }: TestCho
     const found = (here.some(isMeant) || run !== undefined ? here : all).filter(isMeant);
     if (found.length > 0) return found;
     throw new UsageError(
-      `No test of MIT's in ${within?.name ?? lab.id} matches "${typed}". ${suggest(typed, among)}`,
+      msg`No test of MIT's in ${within?.name ?? lab.id} matches "${typed}". ${suggest(typed, among)}`,
     );
   };
   const names = here.map(({ name }) => name);
@@ -119,11 +120,11 @@ function matcherOf(run: string): (test: CourseTest) => boolean {
     const pattern = new RegExp(source, flag === undefined ? '' : 'i');
     return ({ name }) => pattern.test(name);
   } catch {
-    throw new UsageError(`The pattern "${run}" isn't a regular expression.`);
+    throw new UsageError(msg`The pattern "${run}" isn't a regular expression.`);
   }
 }
 
 /** Says why a test of MIT's doesn't run. */
 export function describeMissing({ name, note = '' }: CourseTest): string {
-  return `There is no counterpart of ${name} here. ${note}`;
+  return msg`There is no counterpart of ${name} here. ${note}`;
 }

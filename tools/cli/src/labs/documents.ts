@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { SHORT_COURSE } from '@lockstep/handouts/course';
 import { sectionsOf } from '@lockstep/handouts/steps';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
@@ -47,6 +48,6 @@ export function findStop(io: Io, folder: string, step: string): FoundStop | unde
   const onward =
     next === undefined || begin === undefined
       ? localize(io, `That was the short course's last stop.`)
-      : `${localize(io, `The next stop is "${next.title}":`)}\n  ${nextCommand(io, begin)}`;
+      : `${localize(io, msg`The next stop is "${next.title}":`)}\n  ${nextCommand(io, begin)}`;
   return { document, title: stop.title, preface, text, onward };
 }

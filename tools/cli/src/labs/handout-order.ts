@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { readLimited } from '@lockstep/files';
 import { HANDOUT_LIMIT, sectionsOf, stepsOf, type Section, type Step } from '@lockstep/handouts/steps';
 import { IS_CHECKOUT, type LabInfo, type TestInfo } from '@lockstep/test-harness/runner';
@@ -86,8 +87,10 @@ export function showStep(
   step: Step,
   { command, isStop = false }: { readonly command?: string | undefined; readonly isStop?: boolean } = {},
 ): void {
-  io.out(localize(io, `Work on step ${step.id}, "${step.title}".`));
+  io.out(localize(io, msg`Work on step ${step.id}, "${step.title}".`));
   if (command !== undefined) io.out(`  ${command}`);
   if (handoutToPrint(io, lab) !== undefined)
-    io.out(localize(io, `To read the step: ${readCommand(io, lab, step.id, ...(isStop ? ['--stop'] : []))}`));
+    io.out(
+      localize(io, msg`To read the step: ${readCommand(io, lab, step.id, ...(isStop ? ['--stop'] : []))}`),
+    );
 }

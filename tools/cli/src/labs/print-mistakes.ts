@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/trace';
@@ -12,8 +13,8 @@ export function printMistakes(io: Io, lab: LabInfo, id: string, pieces: readonly
   const mistakes = pieces.flatMap((piece) => all.filter(({ step }) => step === piece.id));
   const heading =
     mistakes.length === 0
-      ? localize(io, `We have no list of mistakes for step ${id}.`)
-      : localize(io, `These mistakes fail step ${id}. Yours may be a different one.`);
+      ? localize(io, msg`We have no list of mistakes for step ${id}.`)
+      : localize(io, msg`These mistakes fail step ${id}. Yours may be a different one.`);
   io.out(fitted(io, heading));
   for (const { title, why, test } of mistakes) {
     io.out(`\n${io.colors.bold(wrap(localize(io, title), io.columns).join('\n'))}`);

@@ -1,4 +1,5 @@
 /* The path through the labs' questions. Each question has its own folder, with our solution to the earlier steps. */
+import { msg } from '@lockstep/sentences';
 import { QUESTIONS } from '@lockstep/handouts/course';
 import { questionIn } from '@lockstep/handouts/question';
 import type { Step } from '@lockstep/handouts/steps';
@@ -33,6 +34,6 @@ export function showNextQuestion(io: Io, lab: LabInfo, done: Step, folder: strin
     return;
   }
   const beside = shortPath(join(dirname(resolve(folder)), questionFolder(lab.id, next.id)));
-  io.out(`\n${localize(io, `The next question is in step ${next.id}, "${next.title}":`)}`);
+  io.out(`\n${localize(io, msg`The next question is in step ${next.id}, "${next.title}":`)}`);
   io.out(`  ${nextCommand(io, `new ${lab.id} ${shellWord(beside)} --step ${next.id}`)}`);
 }

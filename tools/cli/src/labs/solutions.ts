@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { stepsOf } from '@lockstep/handouts/steps';
 import type { LabInfo, PartInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
@@ -19,12 +20,12 @@ export function chooseParts(
   const chosen = wordsOf(option.normalize('NFKC')).map((word) => {
     const [id = '', typed] = word.split(/[:/](.*)/);
     const lab = findLab(all, id);
-    if (!course.includes(lab)) throw new UsageError(`${lab.id} isn't in this course. Add it with --labs.`);
+    if (!course.includes(lab)) throw new UsageError(msg`${lab.id} isn't in this course. Add it with --labs.`);
     const parts = partsOf(lab);
     const part =
       typed === undefined ? parts.at(-1) : parts.find((one) => one.toLowerCase() === typed.toLowerCase());
     if (part === undefined)
-      throw new UsageError(`Can't release "${word}". The parts of ${lab.id} are ${parts.join(', ')}.`);
+      throw new UsageError(msg`Can't release "${word}". The parts of ${lab.id} are ${parts.join(', ')}.`);
     return [lab.id, part];
   });
   return Object.fromEntries(chosen);

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { Files } from '@lockstep/handouts/files';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
@@ -21,7 +22,7 @@ export function starterFiles(io: Localizer, lab: LabInfo): Files {
   const own = join(lab.folder, COURSE_STARTER);
   if (existsSync(own)) return JSON.parse(readText(own)) as Files;
   const starter = join(lab.folder, 'starter');
-  if (!existsSync(starter)) throw new UsageError(`${lab.title} has no starter.`);
+  if (!existsSync(starter)) throw new UsageError(msg`${lab.title} has no starter.`);
   return translatedFiles(io, starter);
 }
 

@@ -1,4 +1,5 @@
 /* Prints a step of a handout: its text, its hints and our answer. Each of them appears only when it's asked for. */
+import { msg } from '@lockstep/sentences';
 import { designIn, lineOfDeclaration } from '@lockstep/handouts/design';
 import { questionIn } from '@lockstep/handouts/question';
 import { withoutWatchCommands } from '@lockstep/handouts/site-text';
@@ -110,7 +111,7 @@ export function designBlocks(io: Io, lab: LabInfo, { id, text }: Step): string[]
   const [design, handout] = [designIn(text), handoutToPrint(io, lab)];
   if (design === undefined || handout === undefined) return [];
   const heading = wrap(
-    localize(io, `One design for step ${id}. Yours can differ and still be right.`),
+    localize(io, msg`One design for step ${id}. Yours can differ and still be right.`),
     io.columns,
   );
   const blocks = [io.colors.bold(heading.join('\n')), ...plainBlocks(io, design.text, handout)];
@@ -119,5 +120,5 @@ export function designBlocks(io: Io, lab: LabInfo, { id, text }: Step): string[]
   const path = join(dirname(handout), file);
   if (!existsSync(path)) return blocks;
   const line = lineOfDeclaration(readFileSync(path, 'utf8'), name) ?? 1;
-  return [...blocks, localize(io, `In the library: ${name} (${shortPath(path)}:${line})`)];
+  return [...blocks, localize(io, msg`In the library: ${name} (${shortPath(path)}:${line})`)];
 }

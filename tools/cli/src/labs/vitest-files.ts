@@ -2,6 +2,7 @@
  * The two files that let vitest run a lab's graded tests in a work folder. They name only the lab.
  * The plugin in ../vitest does the work.
  */
+import { msg } from '@lockstep/sentences';
 import { API_FOLDER, type Files } from '@lockstep/handouts/files';
 import { SETTINGS_FILE } from '@lockstep/runs/work-settings';
 import { REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
@@ -54,21 +55,22 @@ export function showVitestAdvice(io: Io, lab: LabInfo, folder: string): void {
     return io.out(
       localize(
         io,
-        `For the graded tests, import labTests from ${plugin} in vitest.config.mjs, and add ${call} to its plugins.`,
+        msg`For the graded tests, import labTests from ${plugin} in vitest.config.mjs, and add ${call} to its
+            plugins.`,
       ),
     );
   }
   io.out(
     localize(
       io,
-      `You can also run the graded tests with "npx vitest" in ${shortPath(folder)}, or from your editor.`,
+      msg`You can also run the graded tests with "npx vitest" in ${shortPath(folder)}, or from your editor.`,
     ),
   );
   if (resolvesFrom(folder, 'vitest/package.json')) return;
   // The teacher's updates replace a course's package.json, so a student shouldn't change it.
   const flag = lab.course === undefined ? '--save-dev' : '--no-save';
   // npm picks the newest version that runs on the user's Node.
-  io.out(localize(io, `For that, first install vitest: npm install ${flag} vitest`));
+  io.out(localize(io, msg`For that, first install vitest: npm install ${flag} vitest`));
 }
 
 /** A folder outside any project can't import Lockstep by name, so it gets this installation's path. */

@@ -1,8 +1,8 @@
-import { fill, type Phrase, type Sentence, type Words } from '@lockstep/sentences';
-import { reword } from '@lockstep/sentences';
+import { COUNT_ID, fill, LIST_ID, pluralize, reword, Sentence, templateOf } from '@lockstep/sentences';
+import type { Phrase, Text, Value, Words } from '@lockstep/sentences';
 import type { Localizer } from '../terminal/io.ts';
 import type { Language } from './language.ts';
-import type { Pattern, Translations } from './translations.ts';
+import type { Translations } from './translations.ts';
 import { CHINESE } from './zh-cn/index.ts';
 
 /** The translations of every language except English. */
@@ -30,19 +30,68 @@ export function localizerFor(language: Language): Localizer {
 }
 
 /**
- * Translates a text. A sentence about a run is looked up by its id, and any other text by its English wording. A text
- * without a translation is returned unchanged.
+ * Translates a text. A sentence is looked up by its id, and a string by its English wording. A text without a
+ * translation is returned in English.
  */
-export function translate(given: string | Sentence, language: Language): string {
-  const text = String(given);
-  if (language === 'en') return text;
-  const { texts, counted, sentences } = TRANSLATIONS[language];
-  const known = typeof given === 'string' ? texts.get(text) : translatePhrase(given, language);
-  if (known !== undefined) return known;
-  const [, figure = '', noun = ''] = /^([\d.,]+) ([a-z]+(?: [a-z]+){0,2})$/.exec(text) ?? [];
-  const name = counted.get(noun) ?? counted.get(noun.replace(/s$/, ''));
-  if (name !== undefined) return `${figure} ${name}`;
-  return inSentences(text, sentences, (part) => translate(part, language));
+export function translate(text: Text, language: Language): string {
+  if (language === 'en') return String(text);
+  const translations = TRANSLATIONS[language];
+  if (typeof text === 'string') return translations.texts.get(text) ?? text;
+  return translatePhrase(text, translations) ?? String(text);
+}
+
+/**
+ * Translates a phrase. Returns `undefined` if any part has no translation, for example because it comes from another
+ * version or a custom lab.
+ */
+function translatePhrase(phrase: Phrase, translations: Translations): string | undefined {
+  const { id, values } = phrase;
+  const template = templateOf(phrase);
+  if (template !== undefined) return translateMessage(template, values, translations);
+  if (id === LIST_ID) return translateList(values, translations);
+  if (id === COUNT_ID) return translateCount(values, translations);
+  // This phrase wraps a fixed text, such as a suite's message.
+  if (id === 'world/text') return translateValue(values['text'], translations);
+  return translateSentence(phrase, translations);
+}
+
+/** A template without a translation, such as `{1}: {2}`, still gets its values translated. */
+function translateMessage(
+  template: string,
+  values: Phrase['values'],
+  translations: Translations,
+): string | undefined {
+  let isWhole = true;
+  const translated = translations.texts.get(template) ?? template;
+  const text = translated.replace(/\{(=?)(\d+)\}/g, (_, verbatim: string, number: string) => {
+    const value = values[number];
+    const part = verbatim !== '' && typeof value === 'string' ? value : translateValue(value, translations);
+    isWhole &&= part !== undefined;
+    return part ?? '';
+  });
+  return isWhole ? text : undefined;
+}
+
+function translateList(
+  { items, separator }: Phrase['values'],
+  translations: Translations,
+): string | undefined {
+  if (!Array.isArray(items) || typeof separator !== 'string') return undefined;
+  const parts = items.map((item: Value) => translateValue(item, translations));
+  return parts.includes(undefined) ? undefined : parts.join(separator);
+}
+
+function translateCount({ count, noun }: Phrase['values'], { counted }: Translations): string | undefined {
+  if (typeof count !== 'number' || typeof noun !== 'string') return undefined;
+  const name = counted.get(noun);
+  return name === undefined ? String(pluralize(count, noun)) : `${count} ${name}`;
+}
+
+function translateValue(value: Value | undefined, translations: Translations): string | undefined {
+  if (typeof value === 'number') return String(value);
+  if (typeof value === 'string') return translations.texts.get(value) ?? value;
+  if (value === undefined || !('id' in value)) return undefined;
+  return translatePhrase(value, translations) ?? (Sentence.isOne(value) ? String(value) : undefined);
 }
 
 /** A marker that surrounds each inserted value while a sentence is being built. */
@@ -53,20 +102,15 @@ const SEAM = '\0';
  */
 const SEAMS = /(?<=\p{Script=Han}) \0+(?=\p{Script=Han})|(?<=\p{Script=Han})\0+ (?=\p{Script=Han})|\0/gu;
 
-/**
- * Translates a phrase. Returns `undefined` if any part has no translation, for example because it comes from another
- * version or a custom lab.
- */
-function translatePhrase({ id, values }: Phrase, language: Exclude<Language, 'en'>): string | undefined {
-  // This phrase wraps plain text, such as a suite's message.
-  if (id === 'world/text' && typeof values['text'] === 'string') return translate(values['text'], language);
-  const words = wordsOf(id, TRANSLATIONS[language]);
+/** Translates a sentence from one of the tables. */
+function translateSentence({ id, values }: Phrase, translations: Translations): string | undefined {
+  const words = wordsOf(id, translations);
   // An outdated translation may have a placeholder that the English sentence has dropped.
   if (words === undefined || !placeholdersIn(words).every((name) => Object.hasOwn(values, name)))
     return undefined;
   let isWhole = true;
-  const text = fill(inOwnWords(words, values, TRANSLATIONS[language]), values, (value) => {
-    const part = typeof value === 'object' ? translatePhrase(value, language) : String(value);
+  const text = fill(inOwnWords(words, values, translations), values, (value) => {
+    const part = typeof value === 'object' ? translatePhrase(value, translations) : String(value);
     isWhole &&= part !== undefined;
     return `${SEAM}${part ?? ''}${SEAM}`;
   });
@@ -95,40 +139,4 @@ function wordsOf(id: string, { tables }: Translations): Words | undefined {
   const name = id.slice(table.length + 1);
   const words = Object.hasOwn(tables, table) ? tables[table] : undefined;
   return words !== undefined && Object.hasOwn(words, name) ? words[name] : undefined;
-}
-
-/**
- * Translates a text with the first matching pattern, using `say` for its values. Without a match, returns the text.
- */
-function inSentences(text: string, sentences: readonly Pattern[], say: (part: string) => string): string {
-  for (const [english, translated] of sentences) {
-    const parts = partsOf(text, english);
-    if (parts === undefined) continue;
-    return translated.replace(/\{(=?)(\d)\}/g, (_, asItIs: string, place: string) => {
-      const part = parts[Number(place) - 1] ?? '';
-      return asItIs === '' ? say(part) : part;
-    });
-  }
-  return text;
-}
-
-/**
- * Extracts the values of a pattern's placeholders, or returns `undefined` if the text doesn't match. It scans once
- * from left to right, because a submission could craft a text that makes a regular expression backtrack.
- */
-function partsOf(text: string, sentence: string): string[] | undefined {
-  const [first = '', ...words] = sentence.split(/\{\d\}/);
-  const last = words.pop();
-  if (last === undefined) return text === sentence ? [] : undefined;
-  if (!text.startsWith(first) || !text.endsWith(last)) return undefined;
-  const end = text.length - last.length;
-  const parts: string[] = [];
-  let from = first.length;
-  for (const word of words) {
-    const at = text.indexOf(word, from);
-    if (at < 0 || at + word.length > end) return undefined;
-    parts.push(text.slice(from, at));
-    from = at + word.length;
-  }
-  return from > end ? undefined : [...parts, text.slice(from, end)];
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   closeToOthers,
   isSameFile,
@@ -24,7 +25,7 @@ export function writeOutput(file: string, contents: string | Uint8Array, options
     if (isStream(file)) writeToStream(file, contents, options);
     else writeWhole(placeOf(file), contents, options);
   } catch (error) {
-    throw new UsageError(`Can't write ${file}: ${messageOf(error)}`);
+    throw new UsageError(msg`Can't write ${file}: ${messageOf(error)}`);
   }
 }
 

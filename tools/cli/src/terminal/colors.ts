@@ -5,7 +5,7 @@ export type Colors = Readonly<Record<(typeof STYLES)[number], (text: string) => 
 
 /** Returns the styles. If colour is off, they leave a text as it is. */
 export function createColors(isOn: boolean): Colors {
-  // The site's translator imports `said`, and so this file. A browser's bundle can't import a module of Node.
+  // The site's translator imports `localize`, and so this file. A browser's bundle can't import a module of Node.
   const { styleText } = process.getBuiltinModule('node:util');
   // Node's own check would read the process's streams and variables, but a command may have been given others.
   const entries = STYLES.map((style) => [

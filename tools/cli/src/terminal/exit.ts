@@ -1,3 +1,4 @@
+import { joinTexts, MessageError, type Text } from '@lockstep/sentences';
 import { visibleText } from '@lockstep/test-harness/text';
 
 /** The exit statuses of every command. */
@@ -20,21 +21,22 @@ export const EXIT = {
  * An error that the user can fix; the command exits with 2. Control characters in the message are made visible,
  * because it may quote other people's code or files.
  */
-export class UsageError extends Error {
+export class UsageError extends MessageError {
   override readonly name = 'UsageError';
 
-  constructor(message: string) {
-    super(visibleText(message));
+  constructor(text: Text) {
+    super(text);
+    this.message = visibleText(this.message);
   }
 }
 
 /** A usage error with several messages. Each is translated and printed on a line of its own. */
 export class UsageErrors extends UsageError {
-  readonly lines: readonly string[];
+  readonly lines: readonly Text[];
 
-  constructor(lines: readonly string[]) {
-    super(lines.join('\n'));
-    this.lines = lines.map(visibleText);
+  constructor(lines: readonly Text[]) {
+    super(joinTexts(lines, '\n'));
+    this.lines = lines;
   }
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { readFileSync } from 'node:fs';
 import { messageOf } from '@lockstep/files';
 import { UsageError } from './exit.ts';
@@ -9,11 +10,11 @@ export function readFirstLine(what: string, file: string): string {
     text = readFileSync(file, 'latin1');
   } catch (error) {
     const why = messageOf(error);
-    throw new UsageError(`The ${what} can't be read from ${file}: ${why}.`);
+    throw new UsageError(msg`The ${what} can't be read from ${file}: ${why}.`);
   }
   const [line = ''] = text.split(/\r?\n/, 1);
   if (line === '')
-    throw new UsageError(`The first line of ${file} is empty, but it must contain the ${what}.`);
+    throw new UsageError(msg`The first line of ${file} is empty, but it must contain the ${what}.`);
   return line;
 }
 

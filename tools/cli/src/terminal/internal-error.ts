@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { writeWhole } from '@lockstep/files';
 import type { RunDefect } from '@lockstep/test-harness/runner';
 import { visibleLines, visibleText } from '@lockstep/test-harness/text';
@@ -30,7 +31,7 @@ export function faultOf(text: string, defects: readonly RunDefect[]): Error {
   const own = defects.find(({ place }) => place !== undefined);
   if (own === undefined) return asInternalError(text);
   const { test, message, place = '' } = own;
-  return new UsageError(`The test ${test} threw an error at ${place}: ${message.replace(/\.$/, '')}.`);
+  return new UsageError(msg`The test ${test} threw an error at ${place}: ${message.replace(/\.$/, '')}.`);
 }
 
 /** Writes the details of an internal error to a file, and returns its path. */

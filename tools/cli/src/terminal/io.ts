@@ -1,4 +1,4 @@
-import { withPhrase, type Sentence } from '@lockstep/sentences';
+import { withPhrase, type Text } from '@lockstep/sentences';
 import type { StoredSentence } from '@lockstep/test-harness/trace';
 import type { PageLanguage } from '@lockstep/viewer';
 import { createColors, type Colors } from './colors.ts';
@@ -20,7 +20,7 @@ export interface Io {
   /** The terminal can't show line-drawing characters. */
   readonly ascii: boolean;
   /** Translates a text. Absent for English. */
-  readonly say?: (text: string | Sentence) => string;
+  readonly say?: (text: Text) => string;
   /** The language of HTML pages. Absent for English. */
   readonly page?: PageLanguage;
   /** The `--lang` option to append to suggested commands. Empty if the terminal already uses that language. */
@@ -39,7 +39,7 @@ export interface Io {
 export type Localizer = Pick<Io, 'say' | 'page'>;
 
 /** Translates a text into the user's language. A text without a translation stays English. */
-export function localize({ say }: Pick<Io, 'say'>, text: string | Sentence): string {
+export function localize({ say }: Pick<Io, 'say'>, text: Text): string {
   return say === undefined ? String(text) : say(text);
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { InvalidArgumentError, Option } from 'commander';
 import { availableParallelism, totalmem } from 'node:os';
 import { cgroupMemory } from './cgroup.ts';
@@ -23,7 +24,7 @@ export function parseLargeCount(text: string): number {
 
 function countUpTo(most: number, text: string): number {
   if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('It must be a whole number, 1 or more.');
-  if (Number(text) > most) throw new InvalidArgumentError(`It can be at most ${most}.`);
+  if (Number(text) > most) throw new InvalidArgumentError(msg`It can be at most ${most}.`);
   return Number(text);
 }
 

@@ -54,5 +54,3 @@ export function outOf(io: Pick<Io, 'say'>, n: string | number, all: string | num
   if (io.say === undefined) return `${n} of ${all}${what === '' ? '' : ` ${what}`}`;
   return `${what === '' ? '' : localize(io, `${what}: `)}${n}/${all}`;
 }
-
-export { count } from '@lockstep/runs/count';

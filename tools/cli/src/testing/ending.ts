@@ -14,7 +14,7 @@ import { EXIT } from '../terminal/exit.ts';
 import { fitted } from '../terminal/fitted.ts';
 import { localize, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
-import { count } from '../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { showLastStep, stepAndNext } from './steps/advance.ts';
 import { suggestSearch } from './results/advice.ts';
 import { showNextStep } from './steps/next-step.ts';
@@ -42,7 +42,7 @@ export function showTotals(io: Io, { suite, status, report, isPartial, isExplain
   const line = localize(io, summaryLine(report));
   io.out(io.colors.bold(status === EXIT.ok && capped.length === 0 ? io.colors.green(line) : line));
   if (unrun.length > 0)
-    io.out(io.colors.yellow(localize(io, `Not run, and so not passed: ${unrun.join(', ')}`)));
+    io.out(io.colors.yellow(localize(io, msg`Not run, and so not passed: ${unrun.join(', ')}`)));
   const outdated = outdatedInstallation();
   if (outdated !== undefined) io.out(io.colors.yellow(localize(io, outdated)));
   else for (const sentence of suite.lab.course?.summary ?? []) io.out(localize(io, sentence));
@@ -94,7 +94,7 @@ export async function showEnd(
 function showStart(io: Io, { failures: [first] }: SuiteOutcome): void {
   if (first === undefined) return;
   const { id } = first.failure.test;
-  io.out(io.colors.bold(localize(io, `Start with ${id}. Its report is above.`)));
+  io.out(io.colors.bold(localize(io, msg`Start with ${id}. Its report is above.`)));
   if (first.file !== undefined) io.out(`  ${replayCommand(io, first.file)}`);
 }
 
@@ -152,21 +152,23 @@ function notesOnLayers({ lab, loaded, options }: SuiteRun): string[] {
     if (options.impl === undefined || !isUsed) return [];
     if (lab.course === undefined)
       return (path ?? other) === undefined
-        ? [`This ran on our ${id}. To use yours, add --with ${id}=FOLDER`]
+        ? [msg`This ran on our ${id}. To use yours, add --with ${id}=FOLDER`]
         : [];
     const own = lab.standIns?.[id] ?? id;
     if (isOwn)
-      return path === undefined ? [`The grader runs this lab on your own ${own}, but this run didn't.`] : [];
+      return path === undefined
+        ? [msg`The grader runs this lab on your own ${own}, but this run didn't.`]
+        : [];
     return (path ?? other) === undefined
       ? []
-      : [`This ran on ${path ?? other}. The grader uses a correct ${id}.`];
+      : [msg`This ran on ${path ?? other}. The grader uses a correct ${id}.`];
   });
 }
 
 function notesOnUngraded({ lab }: SuiteRun, { tests, points }: SuiteReport): string[] {
   const failed = tests.filter(({ status }) => status === 'fail').map(({ id }) => id);
   const ungraded = failed.filter((id) => lab.course?.ungraded?.includes(id));
-  if (ungraded.length > 0) return [`Your course doesn't grade these failed tests: ${ungraded.join(', ')}`];
+  if (ungraded.length > 0) return [msg`Your course doesn't grade these failed tests: ${ungraded.join(', ')}`];
   const hasAllPoints = points.possible > 0 && points.earned === points.possible;
   if (failed.length === 0 || !hasAllPoints || tests.some(keepsAllPoints)) return [];
   return ["The failed tests carry no points, but they show that your code isn't right yet."];
@@ -178,7 +180,7 @@ function notesOf(report: SuiteReport): string[] {
       ? []
       : rare.map(
           ({ name, reached, atLeast, of }) =>
-            `${id}: ${count(reached, 'run')} reached "${name}" here; the grader needs ${atLeast} of ${of}.`,
+            `${id}: ${pluralize(reached, 'run')} reached "${name}" here; the grader needs ${atLeast} of ${of}.`,
         ),
   );
 }

@@ -2,6 +2,7 @@
  * The keys of a watch in a terminal. {@link KEYS} defines them all. They also work during a run: a key that only prints
  * leaves the run alone.
  */
+import { msg } from '@lockstep/sentences';
 import { findStep, findSteps } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { displayWidth, makeFailure, type Failure } from '@lockstep/test-harness/trace';
@@ -179,7 +180,7 @@ function offerHint({ io, lab, hintsRead }: Moment, step: string): Offer | string
   const read = hintsRead.get(step) ?? 0;
   const number = (read % hints.length) + 1;
   const hint = hints[number - 1];
-  if (hint === undefined) return localize(io, `Step ${step} has no hints.`);
+  if (hint === undefined) return localize(io, msg`Step ${step} has no hints.`);
   const act = (): void => {
     hintsRead.set(step, read + 1);
     printHint(io, lab, hint, number);
@@ -189,9 +190,9 @@ function offerHint({ io, lab, hintsRead }: Moment, step: string): Offer | string
 
 function offerText({ io, lab, impl }: Moment, step: string): Offer | string {
   if (handoutToPrint(io, lab) === undefined)
-    return localize(io, `This copy of Lockstep has no handout for ${lab.id}.`);
+    return localize(io, msg`This copy of Lockstep has no handout for ${lab.id}.`);
   const act = (): void => printSteps(io, lab, stepsToRead(io, lab, step), findStop(io, impl, step));
-  return { label: localize(io, `read step ${step}`), act };
+  return { label: localize(io, msg`read step ${step}`), act };
 }
 
 async function openPage(io: Io, shown: ShownFailure, signal: AbortSignal): Promise<void> {
@@ -199,7 +200,7 @@ async function openPage(io: Io, shown: ShownFailure, signal: AbortSignal): Promi
   const page =
     shown.page !== undefined && existsSync(shown.page) ? shown.page : await writePage(io, shown, signal);
   if (page === undefined) return;
-  io.out(localize(io, `The failure's page: ${shortPath(resolve(page))}`));
+  io.out(localize(io, msg`The failure's page: ${shortPath(resolve(page))}`));
   if (!(await openInBrowser(resolve(page))))
     io.out(fitted(io, localize(io, "Couldn't start a browser. Open the page yourself.")));
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { watch, type FSWatcher } from 'chokidar';
 import { once } from 'node:events';
 import { statfsSync } from 'node:fs';
@@ -106,7 +107,7 @@ export class Watch {
       await attempt(io, () => work.run(signal));
       if (signal.aborted) continue;
       if (onWaiting === undefined || !hasWaited)
-        io.err(localize(io, `Watching ${this.#places.join(', ')}; press Ctrl-C to stop.`));
+        io.err(localize(io, msg`Watching ${this.#places.join(', ')}; press Ctrl-C to stop.`));
       hasWaited = true;
       onWaiting?.();
       const hasSearched = !signal.aborted && (await attempt(io, () => work.search(signal)));

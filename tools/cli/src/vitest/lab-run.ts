@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { ChildKeeper, type Row } from '@lockstep/test-harness/runner';
 import { CHECK_MS } from '../failures/check-fix.ts';
 import { EXIT, UsageError } from '../terminal/exit.ts';
@@ -114,7 +115,7 @@ export class LabRun {
     tested: SuiteOutcome,
     signal: AbortSignal,
   ): Promise<SuiteOutcome> {
-    const notice = localize(io, `${id} failed before, so Lockstep tries more seeds to check your fix.`);
+    const notice = localize(io, msg`${id} failed before, so Lockstep tries more seeds to check your fix.`);
     const timer = setTimeout(() => process.stdout.write(`${notice}\n`), NOTICE_AFTER_MS);
     const beganMs = performance.now();
     try {
@@ -157,7 +158,7 @@ export class LabRun {
 function showLostTests(io: Io, earlier: readonly Row[]): void {
   const lost = new Set(earlier.filter(({ traceHash }) => traceHash === '').map(({ test }) => test));
   if (lost.size > 0)
-    io.out(localize(io, `First fix the tests that hung or crashed: ${[...lost].join(', ')}`));
+    io.out(localize(io, msg`First fix the tests that hung or crashed: ${[...lost].join(', ')}`));
 }
 
 /** Returns the suite with only one of its tests. */
@@ -177,7 +178,7 @@ function seedsFrom({ LOCKSTEP_SEED = '', LOCKSTEP_SEEDS = '' }: NodeJS.ProcessEn
   if (LOCKSTEP_SEED !== '') return { seed: LOCKSTEP_SEED };
   if (LOCKSTEP_SEEDS === '') return {};
   if (/^[1-9]\d{0,5}$/.test(LOCKSTEP_SEEDS)) return { seeds: Number(LOCKSTEP_SEEDS) };
-  throw new UsageError(`LOCKSTEP_SEEDS must be a number from 1 to 999999, not "${LOCKSTEP_SEEDS}".`);
+  throw new UsageError(msg`LOCKSTEP_SEEDS must be a number from 1 to 999999, not "${LOCKSTEP_SEEDS}".`);
 }
 
 /** An error that the user can fix needs its message, and not Lockstep's stack trace. */

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { EXIT } from '../terminal/exit.ts';
 import { localize } from '../terminal/io.ts';
 import { ioInto } from './target.ts';
@@ -26,7 +27,10 @@ export function noTestRan(currentPattern: () => RegExp | undefined): Reporter {
       if (files.length === 0) return;
       const io = ioInto([], { columns: undefined });
       console.error(
-        localize(io, `No test matches "${pattern}". Try a name such as "Part A:", "step 1:" or a test's id.`),
+        localize(
+          io,
+          msg`No test matches "${pattern}". Try a name such as "Part A:", "step 1:" or a test's id.`,
+        ),
       );
       process.exitCode = EXIT.failed;
     },

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -110,8 +111,9 @@ function demandSameHistory(data: string, copy: BackupHeader, offer: BackupOffer)
     throw new ClusterRefused(`${data} is the standby of another cluster: choose another folder with --data.`);
   if (lineage === 'forked')
     throw new ClusterRefused(
-      `${data} may have writes that the cluster lacks, because the cluster runs on an old copy of its folder. ` +
-        'To keep them, stop the cluster and take over. To follow it anyway, choose another folder with --data.',
+      msg`${data} may have writes that the cluster lacks, because the cluster runs on an old copy of its
+          folder. To keep them, stop the cluster and take over. To follow it anyway, choose another folder with
+          --data.`,
     );
 }
 

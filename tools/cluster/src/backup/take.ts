@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { Redis } from 'ioredis';
 import { realpathSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -140,7 +141,7 @@ export async function takeBackup(
     if (found?.isFile() === false) throw new Error(`${file} is not a regular file`);
     const target = found === undefined ? file : realpathSync(file);
     if (isPartName(basename(target)))
-      throw new RefusedOutput(`${file} has the name of a store's own data. Choose another path.`);
+      throw new RefusedOutput(msg`${file} has the name of a store's own data. Choose another path.`);
     checkOutput(file, { inputs, force, isOurs: isBackup });
     source = await BackupSource.connect(at);
     const earlier = force ? undefined : await earlierBackup(file);

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { NodeId } from '@lockstep/api';
 
 /*
@@ -127,18 +128,12 @@ export class DisputeResolver {
 /** Tells the user why a server has paused, and what settles it. */
 export function explainDispute(id: NodeId, { behind, forked, isMovedIn }: Dispute): string {
   if (isMovedIn === true)
-    return (
-      `${id} has a folder from another cluster. Put its own folder back. Or give a majority their folders from ` +
-      'one cluster, and move the other folders away. Then restart the servers.'
-    );
+    return msg`${id} has a folder from another cluster. Put its own folder back. Or give a majority their folders
+          from one cluster, and move the other folders away. Then restart the servers.`;
   if (forked.length > 0)
-    return (
-      `${id} comes from another cluster or clone than ${forked.join(', ')}, and no majority sides with it. ` +
-      'Give a majority their folders from one clone, move the other folders away, and restart the servers.'
-    );
-  return (
-    `${id} is an old copy: it lacks writes known to ${behind.join(', ')}. To keep them, put the newest folders ` +
-    `back. To give them up, move away the folder of ${behind.join(', ')}, and remove disk/behind from the other ` +
-    'folders. Then restart the servers.'
-  );
+    return msg`${id} comes from another cluster or clone than ${forked.join(', ')}, and no majority sides with it.
+          Give a majority their folders from one clone, move the other folders away, and restart the servers.`;
+  return msg`${id} is an old copy: it lacks writes known to ${behind.join(', ')}. To keep them, put the newest
+        folders back. To give them up, move away the folder of ${behind.join(', ')}, and remove disk/behind from
+        the other folders. Then restart the servers.`;
 }

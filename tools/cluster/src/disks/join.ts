@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { NodeId } from '@lockstep/api';
 import { ClusterRefused, type Recovery } from '../messages.ts';
 import { exchangeMarks, type MarkOptions } from './marks.ts';
@@ -84,8 +85,8 @@ function obstacleIn({ host, setup }: Roster, answers: Answers): Recovery | undef
   for (const [peer, answer] of answers)
     if (answer?.state === 'member' && answer.setup !== setup)
       throw new ClusterRefused(
-        `${peer} runs ${answer.setup}, but ${host.id} would run ${setup}. Start it in a new folder, with ` +
-          'the same options as the others.',
+        msg`${peer} runs ${answer.setup}, but ${host.id} would run ${setup}. Start it in a new folder, with
+            the same options as the others.`,
       );
   const those = (is: (answer: ServerState | undefined) => boolean): NodeId[] =>
     [...answers].filter(([, answer]) => is(answer)).map(([peer]) => peer);

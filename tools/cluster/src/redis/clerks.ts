@@ -3,7 +3,7 @@ export const REQUEST_TIMEOUT_MS = 10_000;
 
 /** Thrown when a request times out. A write may still take effect. */
 export class RequestTimeoutError extends Error {
-  override readonly name = 'Unanswered';
+  override readonly name = 'RequestTimeoutError';
 }
 
 /** A clerk that can be stopped, after which it sends nothing. */

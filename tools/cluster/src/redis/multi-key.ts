@@ -9,7 +9,7 @@ import { keysOf } from './string-commands.ts';
 import type { SentStringCommand } from './string-commands.ts';
 import { KeyLocks } from './turns.ts';
 
-/** A store's operations on several keys. They reject with `Unanswered` on a timeout. */
+/** A store's operations on several keys. They reject with `RequestTimeoutError` on a timeout. */
 export interface Transactions {
   /** Reads keys, but not necessarily at one instant. Resolves with undefined if the values are too long. */
   peek(keys: readonly string[]): Promise<readonly KvEntry[] | undefined>;

@@ -30,7 +30,7 @@ const REFUSAL_STANDS_MS = 100;
  */
 const SWEEP_AFTER_MS = REQUEST_TIMEOUT_MS;
 
-/** How a quota reaches its group. The requests reject with `Unanswered` on a timeout. */
+/** How a quota reaches its group. The requests reject with `RequestTimeoutError` on a timeout. */
 export interface QuotaParts {
   readonly host: Host;
   readonly maxBytes: number;

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { writeWhole } from '@lockstep/files';
 import {
   cacheFolderHere,
@@ -147,23 +148,24 @@ async function failureOf(output: string, go: Toolchain, { dataMb, cpuSeconds }: 
   const closed = typeof control === 'string' ? folderBlockingCompiler(go.root) : undefined;
   if (closed !== undefined)
     return new MissingCompiler(
-      `The compiler runs as the user "nobody", who has no permission to enter ${closed}. ` +
-        'Install Go elsewhere, or install bubblewrap.',
+      msg`The compiler runs as the user "nobody", who has no permission to enter ${closed}. Install Go
+          elsewhere, or install bubblewrap.`,
     );
   if (typeof control === 'string')
     return new MissingCompiler(
-      `The installation of ${go.version} doesn't work: ${errorsIn(control).split('\n')[0] ?? ''}`,
+      msg`The installation of ${go.version} doesn't work: ${errorsIn(control).split('\n')[0] ?? ''}`,
     );
   if (AT_A_LIMIT.test(output))
     return new CompilerStopped(
-      `The compiler was stopped. It may use ${cpuSeconds} s of CPU time and ${dataMb} MiB of memory.`,
+      msg`The compiler was stopped. It may use ${cpuSeconds} s of CPU time and ${dataMb} MiB of memory.`,
     );
   const shown = errorsIn(output)
     .replace(/solution(?:@v0\.0\.0)?[/\\]/g, '')
     .replace(/^(?:\.[/\\])?(?:main|groups)\.go:\d+:\d+/gm, 'tester');
   if (output.includes('missing function body'))
     return new UnsupportedFeatureError(
-      `${shown}\nLockstep compiles only Go files, so a function can't be written in assembly. Give it a body in Go.`,
+      msg`${shown}\nLockstep compiles only Go files, so a function can't be written in assembly. Give it a
+          body in Go.`,
     );
   const isOwn =
     /^\s*(?:solution[/\\@].*|(?:\.[/\\])?(?:main|groups))\.go:\d+|import cycle not allowed|found packages /m;

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { writeWhole } from '@lockstep/files';
 import { digestSources } from '@lockstep/test-harness/load';
 import { cacheFolderHere } from '@lockstep/test-harness/programs';
@@ -70,7 +71,7 @@ export async function runPass(
     machine.step();
   } catch (error) {
     throw new CompilerStopped(
-      `Lockstep couldn't add its hooks to the code: ${machine.printed.split('\n')[0] || String(error)}`,
+      msg`Lockstep couldn't add its hooks to the code: ${machine.printed.split('\n')[0] || String(error)}`,
     );
   }
   return new Map(

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { RACE_VARIABLE } from '@lockstep/test-harness/runner';
 import { withRaceHooks } from '../races/build.ts';
 import { packModule, unpackProgram } from '../run/program.ts';
@@ -60,7 +61,7 @@ async function compileWithHooks(workspace: ReadonlyMap<string, string>, go: Tool
     if (!(error instanceof UnbuildableError)) throw error;
     // Without the hooks, Go's messages have the right columns. But a run without them would miss bugs.
     await compile(workspace, go);
-    throw new CompilerStopped(`Lockstep couldn't add its hooks to the code: ${error.message}`);
+    throw new CompilerStopped(msg`Lockstep couldn't add its hooks to the code: ${error.message}`);
   });
   return withMarkCalls(wasm, sites);
 }

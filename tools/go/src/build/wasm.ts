@@ -1,4 +1,5 @@
 /* Edits of a compiled WebAssembly module. */
+import { msg } from '@lockstep/sentences';
 import { SITES, type Site, type SourceSite } from '../run/program.ts';
 import { UnbuildableError } from '../source/workspace.ts';
 
@@ -26,7 +27,7 @@ export function withMemoryLimit(module: Buffer, mib: number): Buffer {
   const [initial] = readNumber(module, from + 2);
   if (initial >= mib * PAGES_PER_MIB)
     throw new UnbuildableError(
-      `The global variables need more than the ${mib} MiB of memory that a server has.`,
+      msg`The global variables need more than the ${mib} MiB of memory that a server has.`,
     );
   const body = [1, 1, ...writeNumber(initial), ...writeNumber(mib * PAGES_PER_MIB)];
   const section = Buffer.from([SECTION.memory, body.length, ...body]);

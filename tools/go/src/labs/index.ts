@@ -2,6 +2,7 @@
  * Each lab that accepts Go is a folder here. Its `solution.ts` finds the code and joins it to our guest packages, its
  * `rules.ts` says which tests count, and the run child loads its `adapt.ts`.
  */
+import { msg } from '@lockstep/sentences';
 import type { ExtraPart, PartInfo } from '@lockstep/test-harness/runner';
 import type { Year } from '../years.ts';
 import type { Rules } from '../rules.ts';
@@ -47,7 +48,7 @@ export const LABS: ReadonlyMap<string, GoLab> = new Map([
 export function solutionFor(lab: string, files: Files): Solution | string {
   const find = LABS.get(lab)?.find;
   if (find === undefined)
-    return `The ${lab} lab doesn't accept Go yet. Only mapreduce, raft, kv and shardkv do.`;
+    return msg`The ${lab} lab doesn't accept Go yet. Only mapreduce, raft, kv and shardkv do.`;
   const whole = find(files);
   const assignment = typeof whole === 'string' ? assignmentOf(lab, files) : undefined;
   const found = assignment === undefined ? whole : find(assignment);

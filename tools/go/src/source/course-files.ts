@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { show } from '@lockstep/test-harness/load';
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
@@ -40,8 +41,8 @@ export function describeChanges(files: Files, known = COURSE_DIGESTS): string[] 
     return names.length === 0
       ? []
       : [
-          `${show(path)} differs from MIT's in ${names.join(', ')}. Lockstep doesn't use this file, so that ` +
-            'change has no effect.',
+          msg`${show(path)} differs from MIT's in ${names.join(', ')}. Lockstep doesn't use this file, so
+              that change has no effect.`,
         ];
   });
 }

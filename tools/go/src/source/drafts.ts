@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { show } from '@lockstep/test-harness/load';
 import { packagesWith, type Files } from './solution.ts';
 
@@ -17,7 +18,7 @@ export function describeDraft(files: Files, folders: readonly string[]): string 
   const draft = DRAFTS.flatMap((row) => packagesWith(files, ...row)).find((one) => folders.includes(one));
   return (
     draft &&
-    `${show(draft)} is from a draft that MIT replaced in early 2025, and Lockstep doesn't support it. ` +
-      "Merge MIT's later commits."
+    msg`${show(draft)} is from a draft that MIT replaced in early 2025, and Lockstep doesn't support it.
+        Merge MIT's later commits.`
   );
 }

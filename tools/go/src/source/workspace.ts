@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
@@ -255,14 +256,13 @@ function findPackage(files: Files, path: string, from: string): string | undefin
 }
 
 function describeMissing(files: Files, file: string, path: string): string {
-  if (path === 'C') return `${file} uses cgo, which Lockstep doesn't allow. Write that part in Go.`;
+  if (path === 'C') return msg`${file} uses cgo, which Lockstep doesn't allow. Write that part in Go.`;
   if (manifestsOf(files).length === 0)
-    return `${file} imports ${path}, which isn't in the folder. There is no go.mod, so copy that package into it.`;
-  return (
-    `${file} imports ${path}, which isn't in the folder. Lockstep downloads nothing, and follows no "replace" out ` +
-    'of the repository: for that, run "go mod vendor -e". If the package comes from another module, run ' +
-    '"go mod download", or "go get" if go.mod or go.sum lacks it. Then hand it in with "lockstep submit".'
-  );
+    return msg`${file} imports ${path}, which isn't in the folder. There is no go.mod, so copy that package into it.`;
+  return msg`${file} imports ${path}, which isn't in the folder. Lockstep downloads nothing, and follows no
+        "replace" out of the repository: for that, run "go mod vendor -e". If the package comes from another
+        module, run "go mod download", or "go get" if go.mod or go.sum lacks it. Then hand it in with "lockstep
+        submit".`;
 }
 
 /** Returns our own Go packages, which are part of every workspace. */

@@ -1,4 +1,5 @@
 /* A grade is settled or held. A held grade has the status `not-graded`, and no export states it. */
+import { msg } from '@lockstep/sentences';
 import * as z from 'zod';
 import { claim, claimSchema } from './claims.ts';
 
@@ -16,10 +17,10 @@ interface ReasonText {
 const OWN_LIST = 'Use a CSV file with a column "id", and name it last in the assignment\'s `roster`.';
 
 /** The step for a doubt that names another time than the listed one. */
-export const LIST_THAT_TIME = `If that time counts, list it in a column "handed in". ${OWN_LIST}`;
+export const LIST_THAT_TIME = msg`If that time counts, list it in a column "handed in". ${OWN_LIST}`;
 
 /** The step for code that was put back, if its first time is unknown. */
-export const LIST_FIRST_TIME = `List the time of its first upload in a column "handed in", or accept the points. ${OWN_LIST}`;
+export const LIST_FIRST_TIME = msg`List the time of its first upload in a column "handed in", or accept the points. ${OWN_LIST}`;
 
 /** The reasons to hold a grade, in the order of the teacher's list. Results store the ids, so never rename one. */
 export const HOLD_REASONS = {
@@ -101,17 +102,16 @@ export const HOLD_REASONS = {
   },
   'marked-late': {
     title: 'The work is late by an unknown time',
-    advice: `List the time in a column "handed in". ${OWN_LIST}`,
+    advice: msg`List the time in a column "handed in". ${OWN_LIST}`,
   },
   'no-time': {
     title: 'The submission time is unknown',
-    advice:
-      "Download the platform's list again, if it has times. " +
-      `List any other times in a column "handed in". ${OWN_LIST}`,
+    advice: msg`Download the platform's list again, if it has times. List any other times in a column "handed in".
+          ${OWN_LIST}`,
   },
   'disputed-lateness': {
     title: "The platform's lateness differs from ours",
-    advice: `List the student's due date on Gradescope in a column "extension". ${OWN_LIST}`,
+    advice: msg`List the student's due date on Gradescope in a column "extension". ${OWN_LIST}`,
   },
   'unknown-extensions': {
     title: 'Gradescope may have granted an extension',

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { byName } from '@lockstep/runs';
 import { isDeepStrictEqual } from 'node:util';
 import type { Results, SubmissionResult } from './results.ts';
@@ -22,7 +23,7 @@ export function differenceOf(before: ResultsHeader, now: ResultsHeader): string 
     return `were graded ${before.hasSecretSeeds ? 'with' : 'without'} a course secret`;
   if (before.hasSecretSeeds && before.secretCheck === undefined) return "don't record their course secret";
   const [old, own] = [before, now].map(({ labs }) => labs.map(({ id }) => id).join(', '));
-  if (old !== own) return `are for ${old}, not for ${own}`;
+  if (old !== own) return msg`are for ${old}, not for ${own}`;
   if (before.labs.some(({ safetyCeiling }, i) => safetyCeiling !== now.labs[i]?.safetyCeiling))
     return 'were graded with another "safetyCeiling"';
   if (before.labs.some(({ raceCeiling }, i) => raceCeiling !== now.labs[i]?.raceCeiling))

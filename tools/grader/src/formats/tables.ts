@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { SizeLimitError, readLimited } from '@lockstep/files';
 import { decodeText, encodingNamed, UnreadableText } from '@lockstep/test-harness/decode';
 import { CsvError, parse, type Options } from 'csv-parse/sync';
@@ -51,7 +52,9 @@ export function readTable(
   if (best.hasOpenQuote) {
     const before = best.records.at(-1)?.line ?? 0;
     const line = body.split('\n').findIndex((one, i) => i >= before && one.includes('"')) + 1;
-    throw new GradingError(`${file}, line ${line}, opens a quote that isn't closed. Close it, or remove it.`);
+    throw new GradingError(
+      msg`${file}, line ${line}, opens a quote that isn't closed. Close it, or remove it.`,
+    );
   }
   const [first = NO_RECORD, ...below] = best.records.slice(best.header);
   const titles = first.cells;
@@ -193,7 +196,7 @@ function isAmbiguous(text: string): boolean {
 
 /** Tells the teacher how to write a value that {@link parseAmount} rejects. The advice starts with a space. */
 export function adviceOnAmount(text: string): string {
-  if (isAmbiguous(text)) return ` Write ${text.replace(',', '')} or ${text.replace(',', '.')}.`;
+  if (isAmbiguous(text)) return msg` Write ${text.replace(',', '')} or ${text.replace(',', '.')}.`;
   return /\d ?[%％]|\d\/\d/.test(text) ? ' Write the number itself, not a percentage or a fraction.' : '';
 }
 
@@ -230,11 +233,11 @@ function decoded(file: string, encoding?: string, setting?: string): string {
   const bytes = readBytes(file);
   if (SPREADSHEET.some((start) => start.every((byte, i) => bytes[i] === byte)))
     throw new GradingError(
-      `${file} looks like a spreadsheet, not a text file. Open it and save it as "CSV UTF-8".`,
+      msg`${file} looks like a spreadsheet, not a text file. Open it and save it as "CSV UTF-8".`,
     );
   if (encoding !== undefined && encodingNamed(encoding) === undefined)
     throw new GradingError(
-      `There is no encoding ${encoding}. Use a name such as windows-1252, gbk or shift_jis.`,
+      msg`There is no encoding ${encoding}. Use a name such as windows-1252, gbk or shift_jis.`,
     );
   try {
     // Appended lines may have different line endings.
@@ -244,7 +247,7 @@ function decoded(file: string, encoding?: string, setting?: string): string {
     const message = error.describe(file, setting);
     throw new GradingError(
       setting === 'encoding:'
-        ? `${message} A spreadsheet calls the format "CSV UTF-8". The setting belongs in grading.yaml.`
+        ? msg`${message} A spreadsheet calls the format "CSV UTF-8". The setting belongs in grading.yaml.`
         : message,
     );
   }
@@ -261,7 +264,7 @@ export function readBytes(file: string): Buffer {
     if (error instanceof SizeLimitError) throw new GradingError(error.message);
     const { code } = error as NodeJS.ErrnoException;
     throw new GradingError(
-      code === 'ENOENT' ? `There is no file ${file}.` : `${file} cannot be read: ${code ?? ''}.`,
+      code === 'ENOENT' ? `There is no file ${file}.` : msg`${file} cannot be read: ${code ?? ''}.`,
     );
   }
 }

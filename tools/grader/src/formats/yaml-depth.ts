@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { CST, Lexer, Parser } from 'yaml';
 import { GradingError } from './grading-error.ts';
 
@@ -12,7 +13,7 @@ export function* yamlTokens(file: string, text: string): Generator<CST.Token> {
     // The stack has the document at index 0, and then the open lists and maps.
     if (CST.isCollection(parser.stack[MAX_YAML_DEPTH + 1]))
       throw new GradingError(
-        `${file} is nested more than ${MAX_YAML_DEPTH} levels deep, the limit for YAML.`,
+        msg`${file} is nested more than ${MAX_YAML_DEPTH} levels deep, the limit for YAML.`,
       );
   }
   yield* parser.end();

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { Engine } from '@lockstep/runs';
 import type { LabInfo, PartInfo } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
@@ -45,10 +46,12 @@ export async function findFailingRun(
   const again = results.submissions.find((row) => row.name === name)?.labs[0];
   if (again?.reason !== undefined) throw new GradingError(again.reason);
   if (again?.hash !== lab.hash)
-    throw new GradingError(`The code of ${name} isn't the code that was graded. Name the graded submission.`);
+    throw new GradingError(
+      msg`The code of ${name} isn't the code that was graded. Name the graded submission.`,
+    );
   const failure = failures.get(again?.tests[0]?.failure?.artefact ?? '');
   if (failure === undefined)
-    throw new GradingError(`No run of ${test} fails in this version of Lockstep. Grade the class again.`);
+    throw new GradingError(msg`No run of ${test} fails in this version of Lockstep. Grade the class again.`);
   return failure;
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { undoUnfinishedReplacements } from '@lockstep/files';
 import { byName, testsOf, type Engine } from '@lockstep/runs';
 import { rmSync } from 'node:fs';
@@ -258,8 +259,8 @@ function refuseTooMany(submissions: number, { plans }: Grading): void {
   if (submissions * tests <= MAX_TEST_RESULTS) return;
   const how = plans.length > 1 ? 'one lab at a time (--lab)' : 'the class in parts';
   throw new GradingError(
-    `The results of ${submissions} submissions with ${tests} tests each are too large for one file: ` +
-      `grade ${how}, each into its own folder (--out).`,
+    msg`The results of ${submissions} submissions with ${tests} tests each are too large for one file: grade
+        ${how}, each into its own folder (--out).`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { otherLanguage, secretCheck, testsOf, type Credit } from '@lockstep/runs';
 import { GradingError } from '../formats/grading-error.ts';
 import { ANY_EDITION } from '../run/class-edition.ts';
@@ -195,7 +196,8 @@ function withTermDays({ read, out, submissions = [], isDryRun }: GradingInput, g
 /** Returns the reason why a test can't stop at its first failing seed, if there is one. */
 function whyAllSeedsRun(config: GradingConfig, labs: readonly LabInfo[]): string | undefined {
   const { credit = 'all-seeds' } = config;
-  if (credit !== 'all-seeds') return `With "credit: ${credit}", every seed counts, so all of them are run.`;
+  if (credit !== 'all-seeds')
+    return msg`With "credit: ${credit}", every seed counts, so all of them are run.`;
   const has = (ceiling: 'safetyCeiling' | 'raceCeiling'): boolean =>
     labs.some(
       ({ id, course }) =>
@@ -242,6 +244,8 @@ function limitsOf(limits: GradingConfig['limits'] = {}, credit: Credit): Partial
 async function readEdition(given: string): Promise<string> {
   const name = given === ANY_EDITION ? given : (await otherLanguage()).yearNamed(given);
   if (name === undefined)
-    throw new GradingError(`goEdition: Lockstep doesn't know the year ${given}. docs/go.md lists the years.`);
+    throw new GradingError(
+      msg`goEdition: Lockstep doesn't know the year ${given}. docs/go.md lists the years.`,
+    );
   return name;
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { jobBase, ReferenceCache, sum, testsOf, type Engine } from '@lockstep/runs';
 import type { RequestedRun, LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Submission } from '../formats/submission.ts';
@@ -110,7 +111,8 @@ async function estimate(
     );
     if (eachMs > cpuBudgetOf(plan, grading))
       notes.push(
-        `A correct ${lab.id} needs about ${Math.ceil(eachMs / 1000)} s, more than "seconds" under "limits" allows.`,
+        msg`A correct ${lab.id} needs about ${Math.ceil(eachMs / 1000)} s, more than "seconds" under "limits"
+            allows.`,
       );
   }
   return { estimatedMs: sum(times), isIncomplete: times.includes(0), notes };

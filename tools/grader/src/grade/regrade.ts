@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { Engine } from '@lockstep/runs';
 import { relative } from 'node:path';
 import { matchClass, type MatchedClass } from '../reconcile/match.ts';
@@ -88,7 +89,8 @@ export class Regrade {
     const areStudents = this.#students !== undefined;
     if (areStudents && isUnreadable)
       throw new GradingError(
-        `The results in ${where} cannot be read, so single students cannot be updated. Grade the whole class again.`,
+        msg`The results in ${where} cannot be read, so single students cannot be updated. Grade the whole
+            class again.`,
       );
     if (results === undefined || !(areStudents || (isClass(results) && areNamedAlone(this.#found))))
       return [];
@@ -96,8 +98,9 @@ export class Regrade {
     if (difference === undefined && !this.#hasOtherSecret) return results.submissions;
     if (difference === undefined && (this.#isOfFew || areStudents))
       throw new GradingError(
-        `The results in ${where} were graded with another course secret, so the seeds would differ from those ` +
-          "of the other students. Use the class's secret, grade the whole class again, or name another --out.",
+        msg`The results in ${where} were graded with another course secret, so the seeds would differ from
+            those of the other students. Use the class's secret, grade the whole class again, or name another
+            --out.`,
       );
     if (!areStudents) return [];
     throw new GradingError(
@@ -157,8 +160,8 @@ export class Regrade {
       const row = graded.find((one) => isSameRow(one, { name, students: [...identity.students] }));
       if (row !== undefined)
         throw new GradingError(
-          `There is no submission for ${name} here, so the existing result stays. Name the file or folder to ` +
-            'grade, or grade the whole class again.',
+          msg`There is no submission for ${name} here, so the existing result stays. Name the file or folder
+              to grade, or grade the whole class again.`,
         );
     }
     return chosen;
@@ -191,10 +194,10 @@ export class Regrade {
   warning(): string | undefined {
     const { results, isUnreadable } = this.#folder;
     const place = relative(process.cwd(), this.#folder.nextAside());
-    if (isUnreadable) return `The existing results cannot be read. They will be moved to ${place}.`;
+    if (isUnreadable) return msg`The existing results cannot be read. They will be moved to ${place}.`;
     if (results === undefined || this.kept.length > 0) return undefined;
     const change = results.submissions.some(hasWork) ? this.#changeFrom(results) : undefined;
-    if (change !== undefined) return `The existing results ${change}. They will be moved to ${place}.`;
+    if (change !== undefined) return msg`The existing results ${change}. They will be moved to ${place}.`;
     if (!isClass(results)) return undefined;
     const { identities, absent } = matchClass(this.submissions, this.#grading.roster);
     const present = [...identities].map(([{ name }, identity]) => ({ name, identity }));
@@ -222,7 +225,7 @@ export class Regrade {
    */
   #changeFrom(results: Results): string | undefined {
     const [before, now] = [labIdsOf(results), labIdsOf(this.#header)];
-    if (before !== now) return `are for ${before}, not for ${now}`;
+    if (before !== now) return msg`are for ${before}, not for ${now}`;
     if (!isClass(results)) return undefined;
     if (testIdsOf(results).sort().join() !== testIdsOf(this.#header).sort().join())
       return 'are for other tests';

@@ -1,4 +1,5 @@
 /* What the teacher should know about a plan. A doubt stops the grader, and a note only states the terms. */
+import { msg } from '@lockstep/sentences';
 import { lockstepVersion, testsOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { GradingConfig } from '../formats/schema.ts';
@@ -58,8 +59,8 @@ function doubtOnOwnPolicy({ lab, late }: LabPlan, config: GradingConfig): string
   );
   if (lost.length === 0) return [];
   return [
-    `${lab.id} has its own late policy, so these settings of the class don't apply to it: ${lost.join(', ')}. ` +
-      "Repeat them next to the lab's due date, with the values that apply to it.",
+    msg`${lab.id} has its own late policy, so these settings of the class don't apply to it:
+        ${lost.join(', ')}. Repeat them next to the lab's due date, with the values that apply to it.`,
   ];
 }
 
@@ -74,10 +75,8 @@ function doubtsOnNoPoints({ lab }: LabPlan, config: GradingConfig, key: string):
     .filter(({ id }) => (parts[id] === undefined ? isWholeLab : parts[id] > 0))
     .map(({ id }) => {
       const setting = `points: { ${lab.id}/${id}/*: 1 }`;
-      return (
-        `${lab.title}: part ${id} is worth 0 points, because none of its graded tests has any. ` +
-        `To count them, write "${setting}" in grading.yaml under ${key}. Use "weight" for the total, which may be 0.`
-      );
+      return msg`${lab.title}: part ${id} is worth 0 points, because none of its graded tests has any. To count
+            them, write "${setting}" in grading.yaml under ${key}. Use "weight" for the total, which may be 0.`;
     });
 }
 
@@ -85,8 +84,8 @@ function doubtsOnNoPoints({ lab }: LabPlan, config: GradingConfig, key: string):
 function noteOnLater({ lab, laterTests }: LabPlan, key: string): string[] {
   if (laterTests.length === 0) return [];
   return [
-    `${lab.title} has newer tests that don't count for this class: ${laterTests.join(', ')}. To count them, write ` +
-      `"testsFrom: ${lockstepVersion()}" in grading.yaml under ${key}.`,
+    msg`${lab.title} has newer tests that don't count for this class: ${laterTests.join(', ')}. To count
+        them, write "testsFrom: ${lockstepVersion()}" in grading.yaml under ${key}.`,
   ];
 }
 
@@ -98,8 +97,8 @@ function noteOnEditedPoints({ lab, catalogue }: LabPlan, labs: readonly LabInfo[
   const edited = today.flatMap(({ id, points }) => ((tests[id] ?? points) === points ? [] : id));
   if (edited.length === 0) return [];
   return [
-    `${lab.title} has changed, but this class keeps the former points of these tests: ${edited.join(', ')}. To use ` +
-      `the new ones, add "testsFrom: ${version}" to its settings.`,
+    msg`${lab.title} has changed, but this class keeps the former points of these tests:
+        ${edited.join(', ')}. To use the new ones, add "testsFrom: ${version}" to its settings.`,
   ];
 }
 
@@ -109,7 +108,7 @@ function describeLeftOut({ lab, hidden, dropped = [] }: LabPlan, key: string): s
   const left = [...hidden].filter((id) => !graded.has(id) && !dropped.includes(id));
   if (left.length === 0) return [];
   return [
-    `${lab.title} has hidden tests that are not graded: ${left.join(', ')}. To grade them, list them in ` +
-      `grading.yaml under ${key}: tests. Otherwise, remove their files from "suites".`,
+    msg`${lab.title} has hidden tests that are not graded: ${left.join(', ')}. To grade them, list them in
+        grading.yaml under ${key}: tests. Otherwise, remove their files from "suites".`,
   ];
 }

@@ -1,4 +1,5 @@
 /* With `commit`, a term's assignments share one repository, and each grades its own commit of it. */
+import { msg } from '@lockstep/sentences';
 import { writeWhole } from '@lockstep/files';
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -71,8 +72,8 @@ export function withChosenCommits(
   const names = without.join(', ');
   const note =
     rule === 'before-deadline'
-      ? `These clones have no commit before the deadline, so their work is missing: ${names}.`
-      : `These clones have no tag ${rule.tag}, so their work is missing: ${names}.`;
+      ? msg`These clones have no commit before the deadline, so their work is missing: ${names}.`
+      : msg`These clones have no tag ${rule.tag}, so their work is missing: ${names}.`;
   return { submissions: chosen, notes: [note] };
 }
 
@@ -117,7 +118,10 @@ function atCommit(
 ): Submission {
   const files = repository.archive(commit);
   if (files === undefined)
-    return { ...submission, problem: `Git can't read commit ${commit.id.slice(0, SHORT_ID)} of this clone.` };
+    return {
+      ...submission,
+      problem: msg`Git can't read commit ${commit.id.slice(0, SHORT_ID)} of this clone.`,
+    };
   return {
     ...submission,
     handin: { ...submission.handin, archive: keep(commit, files) },
@@ -133,8 +137,8 @@ function doubtOnCommit({ id, first = id }: GradedCommit): Hold[] {
   const [now, before] = [id.slice(0, SHORT_ID), first.slice(0, SHORT_ID)];
   const text =
     first === NONE
-      ? `Commit ${now} wasn't there when the class was graded after the deadline.`
-      : `Commit ${now} has taken the place of ${before}, which was graded after the deadline.`;
+      ? msg`Commit ${now} wasn't there when the class was graded after the deadline.`
+      : msg`Commit ${now} has taken the place of ${before}, which was graded after the deadline.`;
   const advice =
     "If the new commit counts, accept the points. Otherwise, set the clone's branch or tag back.";
   const claims = [claim('upload', 'earlier', first), claim('upload', 'git', id)];

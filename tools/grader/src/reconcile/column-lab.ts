@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { compactName, sum, tokensOf } from '@lockstep/runs';
 import { GradingError } from '../formats/grading-error.ts';
 import type { Results } from '../formats/results.ts';
@@ -67,8 +68,8 @@ export function labOfColumn({ labs }: Results, { title, possible, others }: Colu
   if (only === undefined && (isTotal || !isLikeOneLab)) return undefined;
   const choices = (only === undefined ? labs : named).map(({ id }) => `--lab ${id}`).join(' or ');
   throw new GradingError(
-    `The results cover several labs, and the column "${title}" may be for just one. Export one lab's points with ` +
-      `${choices}, or the total with --lab all.`,
+    msg`The results cover several labs, and the column "${title}" may be for just one. Export one lab's
+        points with ${choices}, or the total with --lab all.`,
   );
 }
 

@@ -1,4 +1,5 @@
 /* An attempt that is too late to earn anything mustn't replace one that was in time. */
+import { msg } from '@lockstep/sentences';
 import type { Grading } from '../read/grading.ts';
 import { daysLeft } from '../read/lists/term-days.ts';
 import type { Submission } from '../formats/submission.ts';
@@ -14,7 +15,7 @@ export function withCountingAttempts(submissions: readonly Submission[], grading
     if (identity === undefined) return last;
     const counting = attemptsOf(last).find((attempt) => canEarnPoints(attempt, identity, grading));
     if (counting === undefined || counting === last) return last;
-    const note = `The attempt from ${counting.handedIn} was graded, because later ones are too late to earn points.`;
+    const note = msg`The attempt from ${counting.handedIn} was graded, because later ones are too late to earn points.`;
     return {
       ...counting,
       name: last.name,

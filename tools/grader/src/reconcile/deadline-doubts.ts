@@ -1,4 +1,5 @@
 /* The platform and the teacher's lists each make claims about a deadline. They matter only if the points differ. */
+import { msg } from '@lockstep/sentences';
 import { claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import { withoutSeconds } from '../platforms/lateness.ts';
@@ -35,7 +36,7 @@ function doubtOnUngranted(timing: Timing): Hold[] {
   const theirsMs = Math.max(last.dueMs, ...dates.map((date = '') => parseExtension(date, last) ?? 0));
   if (withoutSeconds(lastDueMs) <= theirsMs || !mayBeLateAfter(theirsMs, timing)) return [];
   const until = formatTime(lastDueMs, last.zone);
-  const text = `The platform deducts for late work, and may not know the extension until ${until}.`;
+  const text = msg`The platform deducts for late work, and may not know the extension until ${until}.`;
   const claims = [claim('deadline', 'teacher', lastDueMs), claim('deadline', 'list', theirsMs)];
   return [{ ...hold('disputed-lateness', text, GRANT_THERE), claims }];
 }

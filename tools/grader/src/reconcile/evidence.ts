@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { compactName, tokensOf, withoutZeros, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import type { RosterEntry } from '../formats/roster-entry.ts';
@@ -25,7 +26,7 @@ export function evidenceInList(entry: Partial<RosterEntry>): Hold | undefined {
   if (doubt !== undefined) return doubt;
   const name = entry.repository ?? entry.submissionTag;
   if (name !== undefined) {
-    const text = `The class list names ${show(name)}, but it isn't here. Download it.`;
+    const text = msg`The class list names ${show(name)}, but it isn't here. Download it.`;
     return { ...hold('missing', text, FIND_WORK), claims: [claim('upload', 'list', name)] };
   }
   if (hasTypedScore !== true) return undefined;
@@ -42,12 +43,12 @@ function doubtOnAbsence({ state, text }: Presence): Hold | undefined {
     case 'absent':
       return undefined;
     case 'excused':
-      return { ...hold('excused', `The class list marks the student as "${text}".`), claims };
+      return { ...hold('excused', msg`The class list marks the student as "${text}".`), claims };
     case 'reopened':
       return { ...hold('missing', 'The attempt was reopened, and has no new upload.', FIND_ATTEMPT), claims };
     case 'draft':
     case 'submitted': {
-      const said = `The class list says that work was handed in (${text}), but it isn't here. Download it.`;
+      const said = msg`The class list says that work was handed in (${text}), but it isn't here. Download it.`;
       return { ...hold('missing', said, FIND_WORK), claims };
     }
   }
@@ -70,7 +71,7 @@ export function evidenceInGradebook(
     ({ state, title }) => state === 'submitted' && (starts?.includes(compactName(title)) ?? true),
   );
   if (column === undefined) return undefined;
-  const text = `The class list says that work for ${show(column.title)} needs grading, but it isn't here. Download it.`;
+  const text = msg`The class list says that work for ${show(column.title)} needs grading, but it isn't here. Download it.`;
   return { ...hold('missing', text, FIND_WORK), claims: [claim('presence', 'list', column.text)] };
 }
 
@@ -96,7 +97,7 @@ export function doubtOnDraft(entries: readonly RosterEntry[]): Hold[] {
 }
 
 function describeDraft({ text }: Presence): Hold {
-  return { ...hold('draft', `The class list says "${text}".`), claims: [claim('presence', 'list', text)] };
+  return { ...hold('draft', msg`The class list says "${text}".`), claims: [claim('presence', 'list', text)] };
 }
 
 /**
@@ -108,7 +109,9 @@ export function doubtUntil(untilMs: number, policy: LatePolicy, nowMs: number): 
   if (untilMs + policy.graceMinutes * 60_000 < nowMs) return undefined;
   const until = formatTime(untilMs, policy.zone);
   const text =
-    untilMs > policy.dueMs ? `The student has an extension until ${until}.` : `The deadline is ${until}.`;
+    untilMs > policy.dueMs
+      ? msg`The student has an extension until ${until}.`
+      : msg`The deadline is ${until}.`;
   return { ...hold('not-due', text), claims: [claim('deadline', 'teacher', untilMs)] };
 }
 

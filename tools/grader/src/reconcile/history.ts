@@ -1,4 +1,5 @@
 /* Results, corrections and late days are stored under names. These checks find signs that a grading would lose them. */
+import { msg } from '@lockstep/sentences';
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -45,10 +46,9 @@ export function doubtsOnLostResults(
       )
     )
       continue;
-    const doubt =
-      `${displayPath(path)} has the results of ${results.assignment}, but no assignment uses that folder. To keep its ` +
-      `corrections and late work, add "results: ${relative(folder, path)}" to the assignment that it belongs to. ` +
-      `If it no longer counts, move it out of ${displayPath(dirname(path))}.`;
+    const doubt = msg`${displayPath(path)} has the results of ${results.assignment}, but no assignment uses that folder.
+          To keep its corrections and late work, add "results: ${relative(folder, path)}" to the assignment that
+          it belongs to. If it no longer counts, move it out of ${displayPath(dirname(path))}.`;
     doubts.push(doubt);
   }
   return doubts;
@@ -118,10 +118,9 @@ export function doubtsOnLostDays(
     for (const old of gone) {
       const now = added.find((one) => areAlike(old, one));
       if (now === undefined) continue;
-      const doubt =
-        `${labelOf(old)} used late days or hours in ${displayPath(resolve(out, earlier))}, but isn't in this class, and ` +
-        `${labelOf(now)} is new. If they are the same student, keep the earlier id and email in the roster, and ` +
-        'put the new one into a column "login". Otherwise, list both students.';
+      const doubt = msg`${labelOf(old)} used late days or hours in ${displayPath(resolve(out, earlier))}, but isn't in
+            this class, and ${labelOf(now)} is new. If they are the same student, keep the earlier id and email
+            in the roster, and put the new one into a column "login". Otherwise, list both students.`;
       doubts.push(doubt);
     }
   }
@@ -158,10 +157,9 @@ export function doubtsOnLostCorrections(
       )?.[0].name;
     const now = find(true) ?? find(undefined);
     if (now === undefined) continue;
-    const doubt =
-      `The correction in ${displayPath(join(folder.replacements, own))} is for the submission ${name}, which is gone, ` +
-      `and ${now} is new. Move that folder out of the results, and grade the class again. If the ` +
-      'correction still counts, then grade the moved folder with --student.';
+    const doubt = msg`The correction in ${displayPath(join(folder.replacements, own))} is for the submission ${name},
+          which is gone, and ${now} is new. Move that folder out of the results, and grade the class again. If
+          the correction still counts, then grade the moved folder with --student.`;
     doubts.push(doubt);
   }
   return doubts;
@@ -188,7 +186,9 @@ export function doubtOnExtraDays(
   const who = unknown.map(({ id }) => id).join(', ');
   return [
     roster.length > 0
-      ? `termLateDays gives extra days to students who aren't in this class: ${who}. Correct or remove their ids.`
-      : `termLateDays gives extra days to students without a submission: ${who}. Correct their ids, or add a roster.`,
+      ? msg`termLateDays gives extra days to students who aren't in this class: ${who}. Correct or remove their
+          ids.`
+      : msg`termLateDays gives extra days to students without a submission: ${who}. Correct their ids, or add a
+          roster.`,
   ];
 }

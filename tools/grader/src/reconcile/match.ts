@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { compactName, UNREADABLE_WORK, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import { findInRoster, withList, type Roster } from '../read/lists/roster.ts';
@@ -166,7 +167,7 @@ function unreadable(files: readonly string[]): Hold {
   const names = files.map((file) => show(file)).join(', ');
   const doubt = hold(
     'unreadable',
-    `Only TypeScript files, Go files and zip or tar archives can be graded. This student handed in ${names}.`,
+    msg`Only TypeScript files, Go files and zip or tar archives can be graded. This student handed in ${names}.`,
   );
   return aboutUploads(doubt, files);
 }
@@ -228,18 +229,16 @@ function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster
 function adviceOn({ submission, sender, isUnmatched, added }: Clue, entry: RosterEntry): string {
   const name = show(submission.exportName ?? submission.name);
   if (sender === entry && !isUnmatched)
-    return `${name} has this student's id, but the class list puts them in another group. Check the groups.`;
+    return msg`${name} has this student's id, but the class list puts them in another group. Check the groups.`;
   // If the platform gave the id, renaming the submission changes nothing.
   const hasOtherId = sender !== entry && !hasUnlistedId(submission);
   const namesake = hasOtherId ? submission.students.find((person) => hasName(entry, person)) : undefined;
   if (namesake === undefined) {
     const advice = adviceOnOwner(submission, added, entry);
-    return `${name} may be this student's work, but the class list doesn't confirm it. ${advice}`;
+    return msg`${name} may be this student's work, but the class list doesn't confirm it. ${advice}`;
   }
-  return (
-    `${name} may be this student's work, but it came from ${show(namesake.email ?? namesake.id)}. ` +
-    "If it's theirs, put that id or email on their line of the class list."
-  );
+  return msg`${name} may be this student's work, but it came from ${show(namesake.email ?? namesake.id)}. If it's
+        theirs, put that id or email on their line of the class list.`;
 }
 
 function mayBeOf({ platform, students, handin }: Submission, entry: RosterEntry): boolean {
@@ -259,7 +258,7 @@ function sharedWork(entry: RosterEntry, identities: ReadonlyMap<Submission, Iden
   if (shared === undefined) return undefined;
   return hold(
     'unclear-owner',
-    `${show(shared.name)} names this student too. If it's group work, add the group to the class list.`,
+    msg`${show(shared.name)} names this student too. If it's group work, add the group to the class list.`,
   );
 }
 
@@ -307,8 +306,8 @@ function withOwnerless(
     if (entry === undefined || !candidates.has(one)) return one;
     const evidence = hold(
       'unclear-owner',
-      `No student was found for ${some}, so this student may have handed in after all. Look at ${show(first.name)}. ` +
-        `${first.adviceFor(entry)} If it's nobody's, move it out of the class's folder.`,
+      msg`No student was found for ${some}, so this student may have handed in after all. Look at
+          ${show(first.name)}. ${first.adviceFor(entry)} If it's nobody's, move it out of the class's folder.`,
     );
     return { evidence: aboutUploads(evidence, [first.name]), ...one };
   });
@@ -328,11 +327,9 @@ function doubtOf(
       .join(', ')}${some.length > 3 ? ' …' : ''}`;
   const unknown = all.filter(([, { entries }]) => entries.length === 0);
   if (unknown.length * 2 > all.length)
-    return (
-      `${unknown.length} of ${all.length} submissions match nobody on the roster ` +
-      `(${namesOfSome(unknown)}). Check that it's the roster of this class. Canvas hides names while an ` +
-      'assignment is anonymous.'
-    );
+    return msg`${unknown.length} of ${all.length} submissions match nobody on the roster
+          (${namesOfSome(unknown)}). Check that it's the roster of this class. Canvas hides names while an
+          assignment is anonymous.`;
   const isGroupWork = all.some(([submission]) => known.membersOf(submission).length > 0);
   const groups = all.filter(
     ([submission, { entries }]) =>
@@ -348,15 +345,11 @@ function doubtOf(
     ...groups.filter(([, { entries }]) => entries[0]?.group !== undefined),
   ];
   if (unlisted.length > 0)
-    return (
-      `The class list has no group for ${namesOfSome(unlisted)}. A group may have been renamed, or its members ` +
-      'may have moved. Correct the groups in the class list.'
-    );
+    return msg`The class list has no group for ${namesOfSome(unlisted)}. A group may have been renamed, or its
+          members may have moved. Correct the groups in the class list.`;
   if (groups.length === 0) return undefined;
-  return (
-    `Some Canvas submissions come from groups (${namesOfSome(groups)}), but no list names their members. ` +
-    'Export the group set from Canvas and add it to grading.yaml as `groups` under `roster`.'
-  );
+  return msg`Some Canvas submissions come from groups (${namesOfSome(groups)}), but no list names their members.
+        Export the group set from Canvas and add it to grading.yaml as \`groups\` under \`roster\`.`;
 }
 
 function sortedWords(name: string): string {
@@ -402,7 +395,7 @@ function identify(
     const who = sender.name ?? sender.id;
     const doubt = hold(
       'unclear-owner',
-      `${who} handed this in, but the class list has them outside the group.`,
+      msg`${who} handed this in, but the class list has them outside the group.`,
     );
     // Leave out the uploader's id, so that --student and overrides don't select this row by it.
     const keys = new Set(group.flatMap((entry) => [...entry.keys]));
@@ -415,8 +408,8 @@ function identify(
     holds.push(
       hold(
         'unclear-owner',
-        `${person.name ?? ''} has the same id as ${entry.name ?? entry.id}. If this is a group, add a ` +
-          '"Group" column to the roster.',
+        msg`${person.name ?? ''} has the same id as ${entry.name ?? entry.id}. If this is a group, add a
+            "Group" column to the roster.`,
       ),
     );
     return [person, undefined] as const;
@@ -483,7 +476,7 @@ export function suggestStudents(typed: string, identities: Iterable<Pick<Identit
     )
     .map(({ id, name }) => (name === undefined ? id : `${name} (${id})`));
   if (alike.length === 0) return '';
-  return ` Did you mean ${alike.slice(0, 3).join(' or ')}?`;
+  return msg` Did you mean ${alike.slice(0, 3).join(' or ')}?`;
 }
 
 function namesOf({ id, name, email }: Person): string[] {

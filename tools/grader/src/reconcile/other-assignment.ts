@@ -1,4 +1,5 @@
 /* Until the other assignment is graded, only the names and times of a download show that it belongs there. */
+import { msg } from '@lockstep/sentences';
 import { compactName } from '@lockstep/runs';
 import type { Assignment } from '../settings/assignments.ts';
 import type { Grading } from '../read/grading.ts';
@@ -31,9 +32,9 @@ export function doubtOnOtherAssignment(
   const other = assignments.find(fits);
   if (other === undefined) return [];
   return [
-    `The names or times of these submissions fit ${other.name}. Download those of ${assignment.name}, and ` +
-      `check that the class list is this assignment's. If they count for ${assignment.name}, add ` +
-      `"accept: { same-uploads: all }" to it in grading.yaml.`,
+    msg`The names or times of these submissions fit ${other.name}. Download those of ${assignment.name}, and
+        check that the class list is this assignment's. If they count for ${assignment.name}, add "accept: {
+        same-uploads: all }" to it in grading.yaml.`,
   ];
 }
 

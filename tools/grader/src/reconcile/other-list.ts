@@ -2,6 +2,7 @@
  * A line of a platform's list describes a submission only if no id contradicts that. Moodle numbers the participants
  * anew for each assignment, Gradescope and Canvas number each upload, and each assignment has its own repositories.
  */
+import { msg } from '@lockstep/sentences';
 import { claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import type { ListedId, RosterEntry } from '../formats/roster-entry.ts';
@@ -53,7 +54,7 @@ export function compareRepository(
 export function doubtOnLine(compared: ComparedId | undefined): Hold[] {
   if (compared === undefined || !differs(compared)) return [];
   const { place, id, downloaded } = compared;
-  const text = `${place}: this line is for submission ${id}, but the download has submission ${downloaded}.`;
+  const text = msg`${place}: this line is for submission ${id}, but the download has submission ${downloaded}.`;
   const claims = [claim('upload', 'list', id), claim('upload', 'download', downloaded)];
   return [{ ...hold('class-list', text, ADVICE), claims }];
 }
@@ -65,8 +66,8 @@ export function doubtOnOtherList(identities: Iterable<{ readonly comparedId?: Co
   const [first] = others;
   if (first === undefined || others.length < 2 || others.length * 2 <= all.length) return [];
   return [
-    `${others.length} of ${all.length} submissions have other ids in the class list than in the download ` +
-      `(${first.place} has ${first.id}, not ${first.downloaded}). ${ADVICE}`,
+    msg`${others.length} of ${all.length} submissions have other ids in the class list than in the download
+        (${first.place} has ${first.id}, not ${first.downloaded}). ${ADVICE}`,
   ];
 }
 

@@ -1,4 +1,5 @@
 /* Says how to connect a submission with a student. Each step works for any id, however short. */
+import { msg } from '@lockstep/sentences';
 import { show } from '@lockstep/test-harness/load';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import type { Submission } from '../formats/submission.ts';
@@ -20,12 +21,12 @@ export function adviceOnOwner(
   if (person === undefined) return adviceOnName(submission, entry);
   const id = person.email ?? person.id;
   if (!entry.keys.has(plainKey(id))) return adviceOnId(id);
-  return `If it's theirs, change their name in the class list to ${show(person.name ?? id)}.`;
+  return msg`If it's theirs, change their name in the class list to ${show(person.name ?? id)}.`;
 }
 
 /** Tells the teacher to put a student's id in place of the name that the student chose. */
 export function adviceOnPart(name: string, id: string): string {
-  return `If it's theirs, replace ${show(name)} with ${show(id)} in its name.`;
+  return msg`If it's theirs, replace ${show(name)} with ${show(id)} in its name.`;
 }
 
 function adviceOnName({ platform, exportName, students, handin }: Submission, entry: RosterEntry): string {
@@ -35,10 +36,10 @@ function adviceOnName({ platform, exportName, students, handin }: Submission, en
     return adviceOnPart(handin.name, entry.id);
   const owner = entry.name === undefined ? entry.id : `${entry.name} ${entry.id}`;
   const name = show(renamed(exportName, { id: person.id, name: person.name }, owner));
-  return `If it's theirs, rename it to ${name}. Do the same for any other name that starts with ${person.id}.`;
+  return msg`If it's theirs, rename it to ${name}. Do the same for any other name that starts with ${person.id}.`;
 }
 
 /** Tells the teacher to add an id that a platform gave. Renaming the submission wouldn't change that id. */
 function adviceOnId(id: string): string {
-  return `If it's theirs, put ${show(id)} on their line of the class list, in a column "login".`;
+  return msg`If it's theirs, put ${show(id)} on their line of the class list, in a column "login".`;
 }

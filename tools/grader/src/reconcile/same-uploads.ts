@@ -1,4 +1,5 @@
 /* Platforms give every download the same file name, so last week's is easily unpacked as this week's. */
+import { msg } from '@lockstep/sentences';
 import { languageOf, locateEntry, type Engine } from '@lockstep/runs';
 import { resolve } from 'node:path';
 import { hasName } from '../read/lists/find-people.ts';
@@ -69,13 +70,14 @@ export async function doubtOnSameUploads(
     const user = others.find(({ stored }) => hasParticipants(stored, matched));
     if (user === undefined || hasParticipants(open(out), matched)) return misfit;
     return [
-      `Moodle's worksheet was already used for ${user.name}. Download this assignment's. If it is the worksheet of ` +
-        `${assignment.name}, first grade ${user.name} again with its own.`,
+      msg`Moodle's worksheet was already used for ${user.name}. Download this assignment's. If it is the
+          worksheet of ${assignment.name}, first grade ${user.name} again with its own.`,
     ];
   }
   return [
-    `Most of these submissions were already graded for ${other.name}. Download those of ${assignment.name}. If ` +
-      `the same work counts for both, add "accept: { same-uploads: all }" to ${assignment.name} in grading.yaml.`,
+    msg`Most of these submissions were already graded for ${other.name}. Download those of
+        ${assignment.name}. If the same work counts for both, add "accept: { same-uploads: all }" to
+        ${assignment.name} in grading.yaml.`,
   ];
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { basename } from 'node:path';
 import { GradingError } from '../formats/grading-error.ts';
 import { plainKey } from '../formats/tables.ts';
@@ -25,8 +26,8 @@ export function selectStudents(
     );
     if (own.length === 0)
       throw new GradingError(
-        `There is no student "${student}" on the roster or among the submissions.` +
-          suggestStudents(student, everybody),
+        msg`There is no student "${student}" on the roster or among the
+            submissions.${suggestStudents(student, everybody)}`,
       );
     for (const identity of own) chosen.add(identity);
   }

@@ -1,4 +1,5 @@
 /* Finds and words the doubts about a submission's time. A doubt holds the grade only if it changes the penalty. */
+import { msg } from '@lockstep/sentences';
 import { claim, type Claim } from '../formats/claims.ts';
 import { hold, LIST_FIRST_TIME, LIST_THAT_TIME, type Hold } from '../formats/holds.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
@@ -74,7 +75,7 @@ function describeConflict(conflict: SourcedTime, { timeMs, last }: Timing): Hold
           LIST_FIRST_TIME,
         );
       const first = formatTime(Date.parse(conflict.claim.value), last.zone);
-      const text = `This code was first handed in at ${first}, but its listed time is later.`;
+      const text = msg`This code was first handed in at ${first}, but its listed time is later.`;
       return hold('marked-late', text, LIST_THAT_TIME);
     }
     case 'platform':
@@ -112,7 +113,7 @@ function oddDates(timing: Timing, timeMs: number): Hold[] {
       endsBeforeDue(entry, entry.lateness?.due === entry.extendedTo ? dayBefore : policies);
     const { extendedTo } = entries.find(isTooEarly) ?? {};
     if (extendedTo !== undefined)
-      return odd(`The extension (${extendedTo}) ends before the due date.`, undefined, [
+      return odd(msg`The extension (${extendedTo}) ends before the due date.`, undefined, [
         claim('deadline', 'list', extendedTo),
       ]);
     if (timeMs > nowMs && -aheadMs > TOO_FAR_MS)

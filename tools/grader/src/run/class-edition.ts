@@ -1,4 +1,5 @@
 /* An edition decides which tests count. So a class has one edition, and no student's code may choose another. */
+import { msg } from '@lockstep/sentences';
 import type { Engine } from '@lockstep/runs';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { Dialect, LabInfo, Language } from '@lockstep/test-harness/runner';
@@ -84,8 +85,6 @@ export function recognizeIn(
 /** Returns the reason for a review if a submission doesn't have the class's edition. */
 export function otherEdition({ edition }: Dialect, common: ClassEdition | undefined): string | undefined {
   if (common === undefined || edition === common.name) return undefined;
-  return (
-    `The code is for MIT's labs of ${edition}, but the class's year is ${common.name}. ` +
-    'See "goEdition" in docs/go.md.'
-  );
+  return msg`The code is for MIT's labs of ${edition}, but the class's year is ${common.name}. See "goEdition" in
+        docs/go.md.`;
 }

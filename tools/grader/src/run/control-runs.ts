@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { jobBase, otherLanguage, ReferenceCache, type Engine, type EngineOutcome } from '@lockstep/runs';
 import type { Dialect, Job, LabInfo, Row, RunJobOptions } from '@lockstep/test-harness/runner';
 
@@ -44,7 +45,7 @@ async function controlRun(
   const built = await engine.buildReference(lab);
   // The students' edition has no references.
   if (!built.ok)
-    return built.code === 'no-folder' ? undefined : `The reference doesn't build: ${built.message}`;
+    return built.code === 'no-folder' ? undefined : msg`The reference doesn't build: ${built.message}`;
   const { wallMs: _, ...ofOneRun } = limits ?? {};
   const control: Job = {
     lab,
@@ -60,7 +61,7 @@ async function controlRun(
   if (signal?.aborted === true) return 'Interrupted.';
   const verdict = rows.find(hasNoTrace)?.verdict;
   if (verdict?.status !== 'fail') return isOfRun === true ? undefined : internalError;
-  return `This machine can't run ${test}, even with the reference solution: ${verdict.message}`;
+  return msg`This machine can't run ${test}, even with the reference solution: ${verdict.message}`;
 }
 
 /** If a language has its own tests, the reference runs the lab's first test instead. */

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { jobBase, ReferenceCache, runMany, testsOf, type Engine } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { GradingError } from '../formats/grading-error.ts';
@@ -25,9 +26,9 @@ export async function checkHiddenTests(
       if (verdict.status !== 'fail') continue;
       // An autograder shows this message to students, so it has no seed.
       throw new GradingError(
-        `The reference fails the hidden test ${test} (${verdict.property}), so nothing was graded. Fix the test, or ` +
-          `list it under "drop". To see the failure, run "lockstep test ${plan.lab.id} --suite FILE --test ` +
-          `${test} --seeds ${Math.max(20, plan.seedsOf(test))}".`,
+        msg`The reference fails the hidden test ${test} (${verdict.property}), so nothing was graded. Fix the
+            test, or list it under "drop". To see the failure, run "lockstep test ${plan.lab.id} --suite FILE
+            --test ${test} --seeds ${Math.max(20, plan.seedsOf(test))}".`,
       );
     }
   }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { jobBase, keyOf, runMany, spareIndex, type Engine, type ReferenceCache } from '@lockstep/runs';
 import type { RequestedRun, Bundle, LabInfo, Row } from '@lockstep/test-harness/runner';
 import { headline } from '@lockstep/test-harness/trace';
@@ -71,7 +72,7 @@ export class SeedCheck {
       const verdict = verdicts[i];
       if (verdict === undefined)
         findings.set(row, {
-          note: `Our solution can't run some tests of ${plan.lab.id}, so their seeds weren't checked.`,
+          note: msg`Our solution can't run some tests of ${plan.lab.id}, so their seeds weren't checked.`,
         });
       else if (verdict.status === 'fail')
         findings.set(row, await this.#replace(plan, row, headline(verdict)));
@@ -104,7 +105,7 @@ export class SeedCheck {
       if (verdict?.status === 'pass') return { replacement, note: noteOnReplaced(test, why) };
     }
     return {
-      note: `Our own solution fails ${test} with seed after seed.`,
+      note: msg`Our own solution fails ${test} with seed after seed.`,
       isUnfairTest: true,
     };
   }
@@ -130,5 +131,5 @@ export class SeedCheck {
 
 /** Tells the teacher why a seed was replaced. */
 export function noteOnReplaced(test: string, why: string): string {
-  return `A seed of ${test} was replaced, because our own solution fails it too (${why}).`;
+  return msg`A seed of ${test} was replaced, because our own solution fails it too (${why}).`;
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import * as z from 'zod';
 import type { LabResult, Results } from '../formats/results.ts';
 
@@ -125,5 +126,5 @@ function describePoints(wanted: Expectation['points']): string {
 }
 
 function describeScore({ points: earned, possible }: LabResult): string {
-  return `${earned} of ${possible} points`;
+  return msg`${earned} of ${possible} points`;
 }

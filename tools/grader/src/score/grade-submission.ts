@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { messageOf } from '@lockstep/files';
 import {
   findCeiling,
@@ -75,7 +76,7 @@ function labInDialect(
 /** Seeds that didn't run for lack of time count as failed, although a slow machine may be the cause. */
 function doubtOnTimeLimit({ lab, tests }: LabResult): Hold[] {
   if (!tests.some(({ skipped, failure }) => skipped > 0 && failure?.property === 'bounded time')) return [];
-  return [hold('out-of-time', `${lab} reached its time limit, so its remaining seeds count as failed.`)];
+  return [hold('out-of-time', msg`${lab} reached its time limit, so its remaining seeds count as failed.`)];
 }
 
 /** One hold for each reason why a Go solution's failures may not be its fault. */
@@ -206,7 +207,7 @@ export class SubmissionGrader {
   #besideGo(lab: LabInfo, { ignored = [] }: Sources, result: LabOutcome): LabOutcome {
     const go = ignored.find(isOtherEntry);
     if (go === undefined) return result;
-    const note = `There is both ${lab.entry} and ${show(go)}. To grade the Go code, delete the TypeScript files.`;
+    const note = msg`There is both ${lab.entry} and ${show(go)}. To grade the Go code, delete the TypeScript files.`;
     if (result.points === 0) return heldResult(lab, 'missing', hold('unclear-files', note));
     return { ...result, holds: [...(result.holds ?? []), hold('unclear-files', note)] };
   }

@@ -1,4 +1,5 @@
 /* What `drop` and `award` mean for scores and overrides. */
+import { msg } from '@lockstep/sentences';
 import { AWARDED, testsOf, wilson95, type TestScore } from '@lockstep/runs';
 import type { TestInfo } from '@lockstep/test-harness/runner';
 import type { Override } from '../read/lists/overrides.ts';
@@ -25,7 +26,7 @@ export function scoreMissing({ id, points }: TestInfo): TestScore {
 
 /** The note on an override that a remedy has replaced. */
 export function supersededNote({ target }: Override): string {
-  return `The override of ${target} has no effect, because that test is dropped or awarded.`;
+  return msg`The override of ${target} has no effect, because that test is dropped or awarded.`;
 }
 
 /** Says if an override keeps a student from gaining by a remedy. */
@@ -35,7 +36,7 @@ export function noteOnRemedy(plans: readonly LabPlan[], { target }: Override): s
       ['total', lab.id].includes(target) && dropped.length + awarded.length > 0,
   );
   return isAbove
-    ? [`The override of ${target} stands, so a dropped or awarded test gains this student nothing.`]
+    ? [msg`The override of ${target} stands, so a dropped or awarded test gains this student nothing.`]
     : [];
 }
 
@@ -44,7 +45,7 @@ export function describeRemedies({ labs }: Results): string[] {
   const dropped = labs.flatMap(({ droppedTests = [] }) => droppedTests);
   const awarded = labs.flatMap(({ tests }) => tests).flatMap((test) => (test.awarded ? test.id : []));
   return [
-    ...(dropped.length === 0 ? [] : [`These tests were dropped for everyone: ${dropped.join(', ')}.`]),
+    ...(dropped.length === 0 ? [] : [msg`These tests were dropped for everyone: ${dropped.join(', ')}.`]),
     ...describeAwarded(awarded),
   ];
 }
@@ -53,5 +54,5 @@ export function describeRemedies({ labs }: Results): string[] {
 export function describeAwarded(ids: readonly string[]): string[] {
   return ids.length === 0
     ? []
-    : [`Any code that builds gets full points for these tests: ${ids.join(', ')}.`];
+    : [msg`Any code that builds gets full points for these tests: ${ids.join(', ')}.`];
 }

@@ -1,4 +1,5 @@
 /* Results for work that couldn't be scored. */
+import { msg } from '@lockstep/sentences';
 import { sum, testsOf } from '@lockstep/runs';
 import { show, type Sources } from '@lockstep/test-harness/load';
 import type { BuildOutcome, LabInfo } from '@lockstep/test-harness/runner';
@@ -26,7 +27,7 @@ export function refusal(
 
 /** The doubt about work that earns nothing and has an empty file. */
 export function doubtOnEmpty(file: string): Hold {
-  return hold('unreadable', `${show(file)} is empty. The upload may have failed.`);
+  return hold('unreadable', msg`${show(file)} is empty. The upload may have failed.`);
 }
 
 /** Returns an empty file that the entry file reaches. */

@@ -1,4 +1,5 @@
 /* Turns each assignment of a term into the settings that a file for it alone would have. */
+import { msg } from '@lockstep/sentences';
 import { resolve } from 'node:path';
 import { latePolicy } from '../time/late.ts';
 import { GradingError } from '../formats/grading-error.ts';
@@ -36,7 +37,7 @@ export function assignmentsOf(file: GradingFile, folder: string, locate: Setting
   for (const path of NOT_SHARED.map((key) => key.split('.')))
     if (path.reduce<unknown>((all, key) => Reflect.get(Object(all), key), file) !== undefined)
       throw new GradingError(
-        locate(path, `Move the settings of "${path.join('.')}" into the assignments that they are for.`),
+        locate(path, msg`Move the settings of "${path.join('.')}" into the assignments that they are for.`),
       );
   const all: Assignment[] = [];
   for (const [name, own] of Object.entries(file.assignments ?? {}))
@@ -46,7 +47,8 @@ export function assignmentsOf(file: GradingFile, folder: string, locate: Setting
       const config = configOf(file, own);
       const results = resolve(folder, own.results ?? `results/${name}`);
       const twin = findAssignment(all, name) ?? all.find((one) => one.results === results);
-      if (twin) throw new GradingError(`${twin.name} already has this name or this folder for its results.`);
+      if (twin)
+        throw new GradingError(msg`${twin.name} already has this name or this folder for its results.`);
       const { dueMs = 0 } = latePolicy(config.late) ?? {};
       const sharedLists = [file.roster?.file ?? []].flat().length;
       const lists = [own.roster?.file ?? [], own.roster?.groups ?? [], own.overrides ?? []].flat();

@@ -1,4 +1,5 @@
 /* Decides whose tests, points and rules of scoring apply, for both `lockstep course` and the grader. */
+import { msg } from '@lockstep/sentences';
 import { GradingError } from '../formats/grading-error.ts';
 import type { Results } from '../formats/results.ts';
 import type { Catalogue } from '../formats/terms.ts';
@@ -73,8 +74,8 @@ function askedCatalogue(lab: string, version: string, evidence: Evidence): Catal
   const known = new Set([...recorded, ...FROZEN_VERSIONS, lockstepVersion()]);
   const name = evidence.assignment ?? lab;
   throw new GradingError(
-    `Neither the lock file nor the results have the tests of ${name} from "${version}". "testsFrom" takes one of ` +
-      `these versions: ${[...known].join(', ')}.`,
+    msg`Neither the lock file nor the results have the tests of ${name} from "${version}". "testsFrom" takes
+        one of these versions: ${[...known].join(', ')}.`,
   );
 }
 

@@ -1,4 +1,5 @@
 /* The items that a person grades, such as style. The file of overrides gives their points. */
+import { msg } from '@lockstep/sentences';
 import { GradingError } from '../formats/grading-error.ts';
 import type { GradingConfig, LabConfig } from '../formats/schema.ts';
 
@@ -16,7 +17,7 @@ export function manualItemsOf(lab: string, { manual = {} }: LabConfig): ManualIt
   return Object.entries(manual).map(([name, points]) => {
     if (!/^\p{L}[\p{L}\p{M}\p{N}_-]*$/u.test(name) || taken.has(name.toLowerCase()))
       throw new GradingError(
-        `"${name}" can't be a name under "manual". Use one word that means nothing else, such as "style".`,
+        msg`"${name}" can't be a name under "manual". Use one word that means nothing else, such as "style".`,
       );
     taken.add(name.toLowerCase());
     return { id: `${lab}/${name}`, points };

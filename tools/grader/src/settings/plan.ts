@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { graderSeed, partOfTest, secretSeed, sum, testsOf } from '@lockstep/runs';
 import type { LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { latePolicy, type LatePolicy } from '../time/late.ts';
@@ -108,7 +109,7 @@ export function planLab(input: PlanInput): LabPlan {
   const named = suiteNamedBy(input.config, all, otherSuites);
   const inOther = extra.length > 0 ? [...inTypeScript, ...planOther(extra)] : named && planOther(named);
   const graded = inOther === undefined ? inTypeScript : alignedWith(inTypeScript, inOther);
-  if (graded.length === 0) throw new GradingError(`${lab.title} has no tests left to grade.`);
+  if (graded.length === 0) throw new GradingError(msg`${lab.title} has no tests left to grade.`);
   const search = wantedSearch && narrowSearch(wantedSearch, lab, testsIn(graded));
   const unweighted = search === undefined ? graded : [...graded, searchPart(search)];
   const parts = config.weight === undefined ? unweighted : scaled(unweighted, config.weight);
@@ -239,7 +240,7 @@ export function planAssignment(input: PlanInput): LabPlan {
       plan.moved?.some((test) => test.id === id),
   );
   const stray = [...drop, ...award].find((pattern) => !remedied.some((id) => matchesPattern(id, pattern)));
-  if (stray !== undefined) throw new GradingError(`"${stray}" isn't a test of this assignment.`);
+  if (stray !== undefined) throw new GradingError(msg`"${stray}" isn't a test of this assignment.`);
   const lab = { ...plan.lab, parts: input.lab.parts };
   return plan.search ? { ...plan, search: narrowSearch(plan.search, lab, testsOf(plan.lab)) } : plan;
 }
@@ -341,7 +342,7 @@ function remediesOf(
   const [dropped, awarded] = [matching(drop), matching(award)];
   const both = dropped.find((id) => awarded.includes(id));
   if (both !== undefined)
-    throw new GradingError(`${both} is listed under both "drop" and "award". Choose one.`);
+    throw new GradingError(msg`${both} is listed under both "drop" and "award". Choose one.`);
   return { dropped, awarded };
 }
 
@@ -355,9 +356,11 @@ function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig)
   const { firstSteps } = lab;
   const unmatched = patternsOf(config).filter((pattern) => !hasMatch(tests, pattern));
   if (firstSteps && (unknown === firstSteps.id || unmatched.some((one) => hasMatch(firstSteps.tests, one))))
-    throw new GradingError(`${lab.title}: part ${firstSteps.id} isn't graded. Leave it out of the settings.`);
+    throw new GradingError(
+      msg`${lab.title}: part ${firstSteps.id} isn't graded. Leave it out of the settings.`,
+    );
   if (unknown !== undefined)
-    throw new GradingError(`${lab.title} has no part "${unknown}"; it has ${letters.join(', ')}.`);
+    throw new GradingError(msg`${lab.title} has no part "${unknown}"; it has ${letters.join(', ')}.`);
   for (const pattern of patternsOf(config)) {
     if (pattern.startsWith('!')) throw new GradingError('To leave a test out, list its id under "drop".');
     if (hasMatch(tests, pattern)) continue;
@@ -370,8 +373,8 @@ function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig)
     ].filter((one) => hasMatch(tests, one));
     const advice =
       meant.length > 0
-        ? `Did you mean ${[...new Set(meant)].join(', ')}?`
+        ? msg`Did you mean ${[...new Set(meant)].join(', ')}?`
         : '`lockstep labs LAB --tests` lists the tests.';
-    throw new GradingError(`${lab.title} has no test "${pattern}". ${advice}`);
+    throw new GradingError(msg`${lab.title} has no test "${pattern}". ${advice}`);
   }
 }

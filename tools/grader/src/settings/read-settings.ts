@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { MIN_SECRET_LENGTH } from '@lockstep/runs';
 import { dirname, resolve } from 'node:path';
 import { parse } from 'yaml';
@@ -33,7 +34,7 @@ export function readGradingConfig(file: string): ReadConfig {
     data = parse(text, { maxAliasCount: 100 });
   } catch (error) {
     const [what = ''] = (error as Error).message.split('\n');
-    throw new GradingError(`${file} is not valid YAML: ${what.replace(/:$/, '')}.`);
+    throw new GradingError(msg`${file} is not valid YAML: ${what.replace(/:$/, '')}.`);
   }
   const [folder, locate] = [dirname(resolve(file)), locator(file, text)];
   const whole = validated(gradingFileSchema, tolerated(data), locate);
@@ -113,7 +114,7 @@ export function readSecret(
   const text = (
     isFile ? readBytes(resolve(folder, secret.file)).toString('utf8') : (env[secret.env] ?? '')
   ).trim();
-  if (text === '') throw new GradingError(`There is no course secret in ${where}.`);
+  if (text === '') throw new GradingError(msg`There is no course secret in ${where}.`);
   if (text.length >= MIN_SECRET_LENGTH) return text;
-  throw new GradingError(`The course secret in ${where} is shorter than ${MIN_SECRET_LENGTH} characters.`);
+  throw new GradingError(msg`The course secret in ${where} is shorter than ${MIN_SECRET_LENGTH} characters.`);
 }

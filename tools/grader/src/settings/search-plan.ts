@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { searchesWithin, type LabInfo, type PartInfo, type TestInfo } from '@lockstep/test-harness/runner';
 import { GradingError } from '../formats/grading-error.ts';
 import type { LabConfig } from '../formats/schema.ts';
@@ -32,7 +33,9 @@ export function isSearch(id: string): boolean {
 export function planSearch(lab: LabInfo, { search }: LabConfig): SearchPlan | undefined {
   if (search === undefined) return undefined;
   if ((lab.searched ?? []).length === 0)
-    throw new GradingError(`${lab.title} has no random scenarios to search. Remove "search" for this lab.`);
+    throw new GradingError(
+      msg`${lab.title} has no random scenarios to search. Remove "search" for this lab.`,
+    );
   const test: TestInfo = {
     id: searchOf(lab.id),
     title: 'a search finds no violation',
@@ -51,7 +54,7 @@ export function narrowSearch(search: SearchPlan, lab: LabInfo, graded: readonly 
   const { searched = [] } = searchesWithin(lab, ids);
   if (searched.length === 0)
     throw new GradingError(
-      `The search of ${lab.id} needs a later part than you grade here. Remove "search".`,
+      msg`The search of ${lab.id} needs a later part than you grade here. Remove "search".`,
     );
   return searched.length === lab.searched?.length
     ? search

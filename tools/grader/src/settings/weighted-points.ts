@@ -1,4 +1,5 @@
 /* A weighted catalogue has an assignment's final points, so the settings mustn't weigh them again. */
+import { msg } from '@lockstep/sentences';
 import { lockstepVersion, partOfTest, sum, testsOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { GradingError } from '../formats/grading-error.ts';
@@ -51,8 +52,8 @@ export function withoutReweighing(
   const fitsWeight = config.weight === undefined || isClose(config.weight, total);
   if (!fitsWeight || !fits(ofParts, config.weight !== undefined) || !fitsPoints(config, tests))
     throw new GradingError(
-      `${lab.title}: only the final points of ${catalogue.version} are recorded, so "weight", "parts" and "points" ` +
-        `can't change. Undo the change, or add "testsFrom: ${lockstepVersion()}".`,
+      msg`${lab.title}: only the final points of ${catalogue.version} are recorded, so "weight", "parts" and
+          "points" can't change. Undo the change, or add "testsFrom: ${lockstepVersion()}".`,
     );
 
   const finalParts = Object.entries(parts).map(([part, worth]) => [part, totalOf(part) || worth] as const);

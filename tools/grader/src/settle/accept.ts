@@ -1,4 +1,5 @@
 /* With `accept`, the teacher settles a doubt by giving students the points that they would get. */
+import { msg } from '@lockstep/sentences';
 import type { Identity } from '../reconcile/match.ts';
 import type { Acceptance } from '../read/grading.ts';
 import { GradingError } from '../formats/grading-error.ts';
@@ -96,7 +97,7 @@ export function answerDoubts(
   const withMark = (doubt: Hold): Hold => {
     const mark = markOf(doubt.reason);
     if (mark === undefined || marks[doubt.reason] === undefined) return doubt;
-    return { ...doubt, text: `${doubt.text} This has changed since you accepted it.`, mark };
+    return { ...doubt, text: msg`${doubt.text} This has changed since you accepted it.`, mark };
   };
   const open = doubts.filter((doubt) => !isSettled(doubt));
   // Any other doubt about a student without work comes first, and accepting it by name decides the 0 too.
@@ -142,8 +143,8 @@ function rowsMeant(student: string, rows: readonly NamedIdentity[]): readonly Na
     exact.length > 0 ? exact : rows.filter(({ identity }) => identity.keys.has(plainKey(student)));
   if (meant.length > 1)
     throw new GradingError(
-      `"accept" names "${student}", which matches several students. ` +
-        `Use one of ${meant.map(({ name }) => name).join(', ')}.`,
+      msg`"accept" names "${student}", which matches several students. Use one of
+          ${meant.map(({ name }) => name).join(', ')}.`,
     );
   return meant;
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { roundPoints, shortPoints, type Ceiling } from '@lockstep/runs';
 import type { LabResult } from '../formats/results.ts';
 import { manualPointsOf } from './manual-points.ts';
@@ -13,6 +14,6 @@ export function applyCeiling({ ceiling, ...lab }: LabResult): LabResult {
 export function describeCappedPoints(result: LabResult, { before }: Ceiling): string {
   const [from, to] = [before, result.points - manualPointsOf(result)].map(shortPoints);
   return result.manual === undefined
-    ? `The safety ceiling lowers ${result.lab} from ${from} to ${to} points.`
-    : `The ceiling applies only to the tests of ${result.lab}, and lowers them from ${from} to ${to} points.`;
+    ? msg`The safety ceiling lowers ${result.lab} from ${from} to ${to} points.`
+    : msg`The ceiling applies only to the tests of ${result.lab}, and lowers them from ${from} to ${to} points.`;
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { shortPoints, sum } from '@lockstep/runs';
 import { nameOfItem } from '../settings/manual-items.ts';
 import type { LabResult, SubmissionResult } from '../formats/results.ts';
@@ -16,27 +17,27 @@ export interface Adjustment {
 /** Lists what changed a lab's points, in order. An override of the whole lab makes earlier changes irrelevant. */
 export function adjustmentsOfLab(result: LabResult): Adjustment[] {
   const { lab, points, override, deductions = [], ceiling, tests } = result;
-  if (override !== undefined) return [{ points: points - override.earned, cause: `override of ${lab}` }];
+  if (override !== undefined) return [{ points: points - override.earned, cause: msg`override of ${lab}` }];
   return [
     ...tests.flatMap((test) =>
       test.override === undefined
         ? []
-        : [{ points: test.points - test.override.earned, cause: `override of ${test.id}` }],
+        : [{ points: test.points - test.override.earned, cause: msg`override of ${test.id}` }],
     ),
     ...deductions.flatMap((one) =>
-      one.points === 0 ? [] : { points: -one.points, cause: `safety violation in ${one.test}` },
+      one.points === 0 ? [] : { points: -one.points, cause: msg`safety violation in ${one.test}` },
     ),
     ...(ceiling === undefined
       ? []
       : [
           {
             points: points - manualPointsOf(result) - ceiling.before,
-            cause: `capped at ${ceiling.percent} %`,
+            cause: msg`capped at ${ceiling.percent} %`,
           },
         ]),
     ...givenItems(result).map((item) => ({
       points: item.points,
-      cause: `points for ${nameOfItem(item)}`,
+      cause: msg`points for ${nameOfItem(item)}`,
       isAdded: true as const,
     })),
   ];

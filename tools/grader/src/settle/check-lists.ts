@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { suggestStudents, type Identity, type MatchedClass } from '../reconcile/match.ts';
 import { GradingError } from '../formats/grading-error.ts';
 import { anyPolicy } from '../reconcile/handed-in.ts';
@@ -27,18 +28,18 @@ export function checkLists(
     const meant = identities.filter(({ keys }) => keys.has(plainKey(student)));
     if (meant.length === 0 && !hasUnknownOthers)
       throw new GradingError(
-        `An override is for "${student}", who is not in the class.${suggestStudents(student, identities)} Correct or ` +
-          `remove the line.${describeNames(identities)}`,
+        msg`An override is for "${student}", who is not in the class.${suggestStudents(student, identities)}
+            Correct or remove the line.${describeNames(identities)}`,
       );
     if (meant.length > 1)
       throw new GradingError(
-        `An override is for "${student}", which matches several students. ` +
-          `Use one of their ids: ${idsOf(meant).join(', ')}.`,
+        msg`An override is for "${student}", which matches several students. Use one of their ids:
+            ${idsOf(meant).join(', ')}.`,
       );
     if (!targets.includes(target))
       throw new GradingError(
-        `An override of ${student} is for "${target}", which is not a test or lab in this grading.` +
-          ` Try ${nearestOf(target, targets).join(', ')} …`,
+        msg`An override of ${student} is for "${target}", which is not a test or lab in this grading. Try
+            ${nearestOf(target, targets).join(', ')} …`,
       );
   }
   for (const override of overrides) refuseExcess(override, plans);
@@ -93,7 +94,7 @@ function describeNames(identities: readonly Identity[]): string {
   const example = identities.find(({ students }) => students.length === 1) ?? identities[0];
   if (example === undefined) return '';
   const names = [...example.keys].map((key) => `"${key}"`).join(', ');
-  return ` In this class, names like these identify a student: ${names}.`;
+  return msg` In this class, names like these identify a student: ${names}.`;
 }
 
 function idsOf(identities: readonly Identity[]): string[] {

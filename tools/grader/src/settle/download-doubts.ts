@@ -1,4 +1,5 @@
 /* Compares a student's work with what the last grading had, and notices a download that may lack the newest. */
+import { msg } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
 import { claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
@@ -73,8 +74,8 @@ export function doubtsOnBrokenUpload(row: SubmissionResult, settled: SettledWork
 
     const points = shortPoints(before.points);
     const text = isUnbuilt
-      ? `This upload doesn't build, but an earlier one earned ${points} points.`
-      : `This upload earns nothing, but an earlier one earned ${points} points.`;
+      ? msg`This upload doesn't build, but an earlier one earned ${points} points.`
+      : msg`This upload earns nothing, but an earlier one earned ${points} points.`;
     const claims = [claim('points', 'earlier', points), claim('upload', 'earlier', before.hash ?? '')];
     return { ...hold('broken-upload', text), lab, claims };
   });
@@ -93,7 +94,7 @@ export function doubtOnEarlyDownload(
 ): Hold[] {
   const endMs = dueMs + graceMinutes * 60_000;
   if (downloadedMs === undefined || downloadedMs >= endMs || nowMs <= endMs || points >= possible) return [];
-  const text = `The student could still hand in until ${formatTime(endMs, zone)}.`;
+  const text = msg`The student could still hand in until ${formatTime(endMs, zone)}.`;
   return [{ ...hold('early-download', text), claims: [claim('deadline', 'teacher', endMs)] }];
 }
 

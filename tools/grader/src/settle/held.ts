@@ -1,5 +1,6 @@
 /* The teacher's list of held grades, which the terminal and the report both show. */
-import { count, shortPoints } from '@lockstep/runs';
+import { shortPoints } from '@lockstep/runs';
+import { msg, pluralize } from '@lockstep/sentences';
 import {
   HOLD_REASONS,
   isAboutOwner,
@@ -78,7 +79,7 @@ function groupOf(reason: HoldReason, advice: string, doubts: readonly RowDoubt[]
 }
 
 function describeMissing(students: number): string {
-  return `${count(students, 'student')} ${students === 1 ? 'has' : 'have'} no work`;
+  return `${pluralize(students, 'student')} ${students === 1 ? 'has' : 'have'} no work`;
 }
 
 /**
@@ -129,12 +130,12 @@ function asYaml(name: string): string {
 
 /** The heading of the list. */
 export function describeHeld(rows: readonly SubmissionResult[]): string {
-  return `${count(rows.length, 'grade')} ${rows.length === 1 ? 'is' : 'are'} held`;
+  return `${pluralize(rows.length, 'grade')} ${rows.length === 1 ? 'is' : 'are'} held`;
 }
 
 /** The points that a held grade would get. */
 export function describeWouldGet({ points, possible }: SubmissionResult): string {
-  return `would get ${shortPoints(points)} of ${shortPoints(possible)}`;
+  return msg`would get ${shortPoints(points)} of ${shortPoints(possible)}`;
 }
 
 const TO_OVERRIDE =
@@ -146,7 +147,8 @@ export function howToSettle(groups: readonly HeldGroup[], assignment: string | u
   const place =
     assignment === undefined
       ? 'To accept the points shown, copy the line that is offered under `accept:` in grading.yaml.'
-      : `To accept the points shown, copy the line that is offered under \`accept:\` in ${assignment} in grading.yaml.`;
+      : msg`To accept the points shown, copy the line that is offered under \`accept:\` in ${assignment} in
+          grading.yaml.`;
   return [
     'No export has a held grade. Settle each reason, and grade again.',
     ...(groups.some(({ accept }) => accept !== undefined) ? [place] : []),

@@ -1,4 +1,5 @@
 /* Points that a person gives come on top of a lab's tests, after its deductions and its ceiling. */
+import { msg } from '@lockstep/sentences';
 import { roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { nameOfItem, type ManualItem } from '../settings/manual-items.ts';
 import type { Override } from '../read/lists/overrides.ts';
@@ -78,7 +79,7 @@ export function doubtsOnManualPoints(
     const { id, override, givenFor } = item;
     if (override === undefined || givenFor === undefined || !isKnown(lab)) return [];
     if (givenFor.work === workIn(lab, exportName)) return [];
-    const text = `The points for ${nameOfItem(item)} may be for an earlier upload, because the work has changed.`;
+    const text = msg`The points for ${nameOfItem(item)} may be for an earlier upload, because the work has changed.`;
     const claims = [claim('points', 'teacher', `${id} ${givenFor.share}`)];
     return { ...hold('outdated-override', text, TO_RENEW), lab: lab.lab, claims };
   });
@@ -90,10 +91,12 @@ export function doubtsOnPending({ lab, manual = [] }: LabResult): Hold[] {
   return manual
     .filter(({ isPending }) => isPending)
     .map(({ id, possible }) => {
-      const advice =
-        `Add a line such as \`jdoe,${id},${shortPoints(possible)}\` for each student to the CSV file that ` +
-        '`overrides` names in grading.yaml. Its header is `student,test,points,reason`.';
-      return { ...hold('manual-points', `There are no points for ${nameOfItem({ id })} yet.`, advice), lab };
+      const advice = msg`Add a line such as \`jdoe,${id},${shortPoints(possible)}\` for each student to the CSV file that
+            \`overrides\` names in grading.yaml. Its header is \`student,test,points,reason\`.`;
+      return {
+        ...hold('manual-points', msg`There are no points for ${nameOfItem({ id })} yet.`, advice),
+        lab,
+      };
     });
 }
 

@@ -1,4 +1,5 @@
 /* The members of a group share their tests' points, but can have their own overrides and late days. */
+import { msg } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
 import type { Identity } from '../reconcile/match.ts';
 import type { Person } from '../formats/submission.ts';
@@ -40,8 +41,8 @@ export function divideOverrides(identity: Identity, overrides: readonly Override
       const other = rivalOf(override, list);
       if (other !== undefined)
         throw new GradingError(
-          `The overrides of ${override.target} for "${override.student}" and "${other.student}" are for the same ` +
-            'submission. Keep one.',
+          msg`The overrides of ${override.target} for "${override.student}" and "${other.student}" are for
+              the same submission. Keep one.`,
         );
     }
   }
@@ -78,7 +79,7 @@ export function besides(own: readonly Override[], shared: readonly Override[]): 
 /** Tells the teacher what one member gets. */
 export function noteOnMember(row: SubmissionResult): string {
   const who = row.students?.[0]?.name ?? row.students?.[0]?.id ?? row.name;
-  if (row.status !== 'graded') return `The grade of ${who} is held.`;
+  if (row.status !== 'graded') return msg`The grade of ${who} is held.`;
   const points = formatArithmetic(row.points, adjustmentsOf(row)) || shortPoints(row.points);
-  return `${who} gets ${points} points.`;
+  return msg`${who} gets ${points} points.`;
 }

@@ -1,4 +1,5 @@
 /* Finds the overrides that may not do what the teacher meant. */
+import { msg } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
 import type { Identity } from '../reconcile/match.ts';
 import type { Override } from '../read/lists/overrides.ts';
@@ -21,8 +22,10 @@ export function outdatedOverrides(standings: readonly OverrideState[]): Hold[] {
     const [points, earned, before] = amounts.map(shortPoints);
     const text =
       given.work === now.work
-        ? `The override of ${target} gives ${points} points. The work earned ${before} then, and earns ${earned} now.`
-        : `The override of ${target} gives ${points} points, but the work has changed since, and earns ${earned}.`;
+        ? msg`The override of ${target} gives ${points} points. The work earned ${before} then, and earns
+            ${earned} now.`
+        : msg`The override of ${target} gives ${points} points, but the work has changed since, and earns
+            ${earned}.`;
     const claims = [
       claim('points', 'teacher', `${target} ${points}`),
       claim('points', 'download', now.earnedPercent),
@@ -50,7 +53,7 @@ export function unscopedOverrides(identity: Identity, shared: readonly Override[
       one.target === target ? [memberNamed(identity, one.student)] : [],
     );
     if (named.includes(undefined) || identity.students.every((member) => named.includes(member))) return [];
-    const text = `The override of ${target} names ${student}, who is in a group.`;
+    const text = msg`The override of ${target} names ${student}, who is in a group.`;
     return { ...hold('override-scope', text), claims: [claim('points', 'teacher', `${target} ${student}`)] };
   });
 }
@@ -67,12 +70,12 @@ export function inapplicableOverrides(
     const claims = [claim('points', 'teacher', `${target} ${points}`)];
     const test = own.tests.find(({ id }) => id === target);
     if (test === undefined && own.tests.length > 0) {
-      const text = `The override of ${target} has no effect, because that test doesn't apply to this submission.`;
+      const text = msg`The override of ${target} has no effect, because that test doesn't apply to this submission.`;
       return { ...hold('unused-override', text), lab: own.lab, claims };
     }
     const most = shortPoints(test?.possible ?? worthOf(plans, target));
     if (isBonus === true || shortPoints(points) <= most) return [];
-    const text = `The override of ${target} gives ${shortPoints(points)} points, but the maximum is ${most}.`;
+    const text = msg`The override of ${target} gives ${shortPoints(points)} points, but the maximum is ${most}.`;
     return { ...hold('excessive-override', text), lab: own.lab, claims };
   });
 }

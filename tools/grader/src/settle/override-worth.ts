@@ -1,4 +1,5 @@
 /* An override is a number of points, so its meaning depends on the maximum that it was written for. */
+import { msg } from '@lockstep/sentences';
 import { roundPoints, shortPoints, sum, testsOf } from '@lockstep/runs';
 import { rowsOfStudent } from '../formats/row-names.ts';
 import { GradingError } from '../formats/grading-error.ts';
@@ -60,8 +61,8 @@ export function refuseExcess(override: Override, plans: readonly LabPlan[]): voi
   const most = outOf ?? worthOf(plans, isManual(plans, target) ? target : target.replace(/\/.*/, ''));
   if (isBonus === true || isDropped(plans, target) || shortPoints(points) <= shortPoints(most)) return;
   throw new GradingError(
-    `The override of ${target} gives ${student} ${shortPoints(points)} points, but the maximum is ` +
-      `${shortPoints(outOf ?? worthOf(plans, target))}. Correct it, or write "yes" in a column "bonus".`,
+    msg`The override of ${target} gives ${student} ${shortPoints(points)} points, but the maximum is
+        ${shortPoints(outOf ?? worthOf(plans, target))}. Correct it, or write "yes" in a column "bonus".`,
   );
 }
 
@@ -82,8 +83,8 @@ export function refuseShiftedOverrides(before: Results, { overrides, plans }: Gr
   });
   if (shifted.length > 0)
     throw new GradingError(
-      'Some overrides were written for a maximum that has changed, so nothing was graded. Add a maximum to their ' +
-        `points, and they will be scaled. To keep each student's share, write: ${shifted.join('; ')}`,
+      msg`Some overrides were written for a maximum that has changed, so nothing was graded. Add a maximum to
+          their points, and they will be scaled. To keep each student's share, write: ${shifted.join('; ')}`,
     );
 }
 

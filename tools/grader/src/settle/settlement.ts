@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { deduct, roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { doubtOnDraft, doubtUntil } from '../reconcile/evidence.ts';
 import { handedInMs } from '../reconcile/handed-in.ts';
@@ -449,7 +450,7 @@ export class Settlement {
       return (this.#latenessBy(policy)?.[unit] ?? 0) < (plain[unit] ?? 0) && costs(policy) < 1 - plain.factor;
     };
     if (extensions.length > 0 && policies.some(isReduced))
-      notes.push(`An extension (${[...new Set(extensions)].join(', ')}) reduces the late penalty.`);
+      notes.push(msg`An extension (${[...new Set(extensions)].join(', ')}) reduces the late penalty.`);
     if (policies.some((policy) => costs(policy) > 0 && costs(policy, time - 60_000) === 0))
       notes.push('The work is late by less than a minute. To forgive that, set `graceMinutes`.');
     const classDueMs = Date.parse(this.#handin.classDue ?? '');

@@ -1,4 +1,5 @@
 /* Decides which doubts about a student's work can change their points. */
+import { msg } from '@lockstep/sentences';
 import { show } from '@lockstep/test-harness/load';
 import { aboutUploads, hold, isAboutOwner, isAcceptable, type Hold } from '../formats/holds.ts';
 import type { LabResult, SubmissionResult } from '../formats/results.ts';
@@ -31,6 +32,6 @@ export function isMoot({ reason, lab: id }: Hold, { labs }: SubmissionResult): b
 export function doubtOnOthers(others: readonly string[] = []): Hold[] {
   if (others.length === 0) return [];
   const names = others.map(show).join(', ');
-  const text = `The roster matches this student to other submissions too: ${names}.`;
+  const text = msg`The roster matches this student to other submissions too: ${names}.`;
   return [aboutUploads(hold('several-submissions', text), others)];
 }

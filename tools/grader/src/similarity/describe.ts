@@ -1,4 +1,4 @@
-import { count } from '@lockstep/runs';
+import { msg, pluralize } from '@lockstep/sentences';
 import type { Coverage } from '../formats/results.ts';
 import type { SimilarPair } from './similarity.ts';
 
@@ -24,10 +24,10 @@ export interface Wording {
 /** Says what was compared in a lab, and then what wasn't. */
 export function describeCoverage(coverage: Coverage, { say, list }: Wording): string[] {
   const { compared, known, givenPercent, commonPercent, gaps } = coverage;
-  const others = count(known.length, 'known solution');
+  const others = pluralize(known.length, 'known solution');
   const done = [
-    `Compared ${count(compared.length, 'submission')} and ${others}.`,
-    `Left out ${givenPercent} % of the code as starter or ignored code, and ${commonPercent} % as common.`,
+    msg`Compared ${pluralize(compared.length, 'submission')} and ${others}.`,
+    msg`Left out ${givenPercent} % of the code as starter or ignored code, and ${commonPercent} % as common.`,
   ];
   return [
     ...(compared.length === 0 ? ['No submission could be searched for similar code.'] : done).map(say),
@@ -47,7 +47,7 @@ export function describeGroup(
   const all = [...[...students].sort(new Intl.Collator('en', { numeric: true }).compare), ...known];
   const [first, last] = [list(all.slice(0, -1)), list(all.slice(-1))];
   const [{ file }] = pairs;
-  if (file !== undefined) return say(`${first} and ${last} have an identical file, ${file}`);
+  if (file !== undefined) return say(msg`${first} and ${last} have an identical file, ${file}`);
   const [most, least] = [pairs[0], pairs.at(-1)].map((pair) => Math.round((pair?.share ?? 0) * 100));
-  return say(`${first} and ${last} share ${least === most ? most : `${least}–${most}`} %`);
+  return say(msg`${first} and ${last} share ${least === most ? most : `${least}–${most}`} %`);
 }

@@ -1,4 +1,4 @@
-import { count } from '@lockstep/runs';
+import { msg, pluralize } from '@lockstep/sentences';
 import type { GradingConfig } from '../formats/schema.ts';
 import { GradingError } from '../formats/grading-error.ts';
 import type { Extension, RosterEntry } from '../formats/roster-entry.ts';
@@ -54,11 +54,11 @@ function parseDue(text: string, named?: string): { dueMs: number; zone: string }
   const time = text.replace(ZONE_NAME, '');
   const zone = bracketed ?? bare ?? named ?? OFFSET.exec(time)?.[1];
   if (zone !== undefined && !isZone(zone))
-    throw new GradingError(`"${zone}" isn't a known time zone. Use a name such as Europe/Berlin.`);
+    throw new GradingError(msg`"${zone}" isn't a known time zone. Use a name such as Europe/Berlin.`);
   const dueMs = zone === undefined ? undefined : parseDateTime(time, zone);
   if (zone === undefined || dueMs === undefined) {
     throw new GradingError(
-      `"${text}" isn't a valid due date. Give a date, time and zone, such as 2026-10-01T23:59:59+02:00.`,
+      msg`"${text}" isn't a valid due date. Give a date, time and zone, such as 2026-10-01T23:59:59+02:00.`,
     );
   }
   return { dueMs, zone };
@@ -138,7 +138,7 @@ export function lateness(handedInMs: number, extraDays: number, policy: LatePoli
 
 /** Says how late work is, as in `3 days` or `5 hours`. */
 export function timeLate({ days, hours }: Lateness): string {
-  return hours === undefined ? count(days, 'day') : count(hours, 'hour');
+  return hours === undefined ? pluralize(days, 'day') : pluralize(hours, 'hour');
 }
 
 /** The same for a table's cell, as in `3 d late`. */

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { SubmissionResult } from '../formats/results.ts';
 import type { Lateness, LatePolicy } from './late.ts';
 
@@ -45,6 +46,8 @@ export function describeDaysLeft({ termLateDays, late }: SubmissionResult): stri
   const isKnown = left !== undefined && others.length === 0 && late?.termDays === undefined;
   if (!isKnown) return [];
   return [
-    termLateDays?.unit ? `Late hours left for the term: ${left}.` : `Late days left for the term: ${left}.`,
+    termLateDays?.unit
+      ? msg`Late hours left for the term: ${left}.`
+      : msg`Late days left for the term: ${left}.`,
   ];
 }

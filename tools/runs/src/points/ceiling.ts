@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import { propertyOf } from '@lockstep/test-harness/trace';
 import type { z } from 'zod';
@@ -64,8 +65,8 @@ export function findCeiling(
 /** Explains a ceiling to the student. */
 export function describeCeiling({ percent, test, property }: Ceiling): string {
   if (property === DATA_RACE)
-    return `The code has a data race in ${test}, so the lab is capped at ${percent} %.`;
-  return `The code violated a safety property (${property}) in ${test}, so the lab is capped at ${percent} %.`;
+    return msg`The code has a data race in ${test}, so the lab is capped at ${percent} %.`;
+  return msg`The code violated a safety property (${property}) in ${test}, so the lab is capped at ${percent} %.`;
 }
 
 /** The property that a run of the build for data races fails with. */

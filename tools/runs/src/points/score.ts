@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { RunDefect, TestInfo } from '@lockstep/test-harness/runner';
 import type { Phrase } from '@lockstep/test-harness/trace';
 import { triggersCeiling } from './ceiling.ts';
@@ -174,14 +175,14 @@ export function scoreBroken(
   const judgement: Judgement = isOwnFault
     ? {
         status: 'suite-fault',
-        note: `The suite is at fault: the test also throws on the reference: ${what}.`,
+        note: msg`The suite is at fault: the test also throws on the reference: ${what}.`,
       }
     : {
         status: 'fail',
         failure: (capping && failedJudgement(capping).failure) ?? {
           kind: 'crash',
           property: 'the test comes to its end',
-          message: `the test threw an error on this code, but not on the reference: ${what}`,
+          message: msg`the test threw an error on this code, but not on the reference: ${what}`,
         },
       };
   return done(evidence, judgement, Math.max(evidence.asked, evidence.runs.length + thrown)).score;
@@ -229,7 +230,7 @@ function judgeMissing(
   const total = evidence.runs.length;
   if (own === undefined) {
     const names = missing.map(({ name }) => `"${name}"`).join(', ');
-    const note = `The suite is at fault: on these ${total} seeds, even the reference reaches ${names} too rarely.`;
+    const note = msg`The suite is at fault: on these ${total} seeds, even the reference reaches ${names} too rarely.`;
     return { status: 'suite-fault', note };
   }
   const [mine, theirs] = [own.reached, countReached(reference, own.name)];
@@ -241,9 +242,9 @@ function judgeMissing(
       property: own.name,
       message:
         mine === 0
-          ? `never reached "${own.name}" in ${total} runs; the reference reaches it in ${theirs} of them`
-          : `reached "${own.name}" in only ${mine} of ${total} runs; the reference reaches it in ${theirs} of ` +
-            'them',
+          ? msg`never reached "${own.name}" in ${total} runs; the reference reaches it in ${theirs} of them`
+          : msg`reached "${own.name}" in only ${mine} of ${total} runs; the reference reaches it in ${theirs}
+              of them`,
     },
   };
 }

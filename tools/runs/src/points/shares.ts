@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { creditFor, type Credit } from './credit.ts';
 import { isVoid, type ScoredRun } from './situations.ts';
@@ -118,5 +119,5 @@ function noteOn(earned: Readonly<Record<Aspect, number>>, chargers: readonly str
   if (earned.progress < 1) return 'No run violated safety, so the test keeps its points for safety.';
   if (earned.cost < 1)
     return 'Only a cost bound was exceeded, so the test keeps its points for safety and progress.';
-  return `This test keeps its points, because you already lost points for the same bound in ${chargers.join(', ')}.`;
+  return msg`This test keeps its points, because you already lost points for the same bound in ${chargers.join(', ')}.`;
 }

@@ -7,7 +7,7 @@ import { messageOf } from '@lockstep/files';
 import type { Bundle, Row } from '@lockstep/test-harness/runner';
 import { withPhrase, type Sentence } from '@lockstep/test-harness/trace';
 import type { z } from 'zod';
-import { count } from '../count.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { DATA_RACE } from '../points/ceiling.ts';
 import type { raceCheckSchema } from '../points/schemas.ts';
 import type { Engine } from './engine.ts';
@@ -146,11 +146,11 @@ export function missedMapRace(
 
 /** Says whether races were checked, and how many were found. */
 export function describeRaceCheck({ runs, races, problem }: RaceCheck): string {
-  if (problem !== undefined) return `Data races couldn't be checked: ${problem}`;
+  if (problem !== undefined) return msg`Data races couldn't be checked: ${problem}`;
   if (runs === 0) return "Data races weren't checked.";
   return races.length === 0
-    ? `Checked ${count(runs, 'run')} for data races, and found none.`
-    : `Checked ${count(runs, 'run')} for data races, and found ${races.length}.`;
+    ? msg`Checked ${pluralize(runs, 'run')} for data races, and found none.`
+    : msg`Checked ${pluralize(runs, 'run')} for data races, and found ${races.length}.`;
 }
 
 /** Describes a race for a grader's report, with a command that replays it, or looks for it if its seed is hidden. */

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { ARCHIVE_NAME, show } from '@lockstep/test-harness/load';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -60,7 +61,7 @@ function locate(lab: LabInfo, sources: Sources): LocatedEntry {
   const [archive] = sources.archives ?? [];
   if (names.length === 0 && archive !== undefined)
     return {
-      missing: `There is no code, only another archive, ${show(archive)}. Hand in its contents instead.`,
+      missing: msg`There is no code, only another archive, ${show(archive)}. Hand in its contents instead.`,
     };
   return { missing: describeMissing(entry, names, folder === undefined ? [] : [folder, ...others]) };
 }
@@ -92,7 +93,7 @@ export function misplacedWork(lab: LabInfo, sources: Sources, labs: readonly Lab
   const { missing = '' } = locateEntry(lab, sources);
   if (candidates.some((path) => missing.includes(show(path)))) return missing;
   const names = candidates.slice(0, 3).map((path) => show(path));
-  return `There is no ${lab.entry}, but the submission has ${names.join(', ')}.`;
+  return msg`There is no ${lab.entry}, but the submission has ${names.join(', ')}.`;
 }
 
 function within(sources: Sources, folder: string): Sources {
@@ -107,10 +108,10 @@ function within(sources: Sources, folder: string): Sources {
 
 /** Explains that the entry file is missing or ambiguous. */
 function describeMissing(entry: string, names: readonly string[], places: readonly string[]): string {
-  if (names.length === 0) return `There is no ${entry} or any other TypeScript file.`;
+  if (names.length === 0) return msg`There is no ${entry} or any other TypeScript file.`;
   if (places.length > 1) {
     const shown = places.slice(0, 3).map((place) => show(`${place}/${entry}`));
-    return `There is more than one ${entry}: ${shown.join(', ')}. Delete all but the right one.`;
+    return msg`There is more than one ${entry}: ${shown.join(', ')}. Delete all but the right one.`;
   }
   return `There is no ${entry}; there is ${names.length === 1 ? 'only ' : ''}${show(names[0] ?? '')}.`;
 }

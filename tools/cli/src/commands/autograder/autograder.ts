@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { IS_CHECKOUT, REPO_ROOT } from '@lockstep/test-harness/runner';
 import { toJson } from '@lockstep/runs';
 import { checkOutput, copyWhole, writeWhole } from '@lockstep/files';
@@ -53,10 +54,10 @@ export async function buildAutograder(io: Io, options: AutograderOptions): Promi
     .map((path) => path.split('/')[0] ?? '')
     .find((name) => Object.hasOwn(own, name));
   if (taken !== undefined)
-    throw new UsageError(`The autograder has a file "${taken}" of its own. Rename yours.`);
+    throw new UsageError(msg`The autograder has a file "${taken}" of its own. Rename yours.`);
   writeOutput(to, zipSync({ ...Object.fromEntries(settings), ...own }), { isPrivate: true });
   io.out(
-    localize(io, `Upload ${to} under "Configure Autograder". It contains the secret, so keep it private.`),
+    localize(io, msg`Upload ${to} under "Configure Autograder". It contains the secret, so keep it private.`),
   );
   return EXIT.ok;
 }

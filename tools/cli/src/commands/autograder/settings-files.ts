@@ -1,4 +1,5 @@
 /* Collects what an autograder needs to grade as the teacher does, and nothing else of the term's folder. */
+import { msg } from '@lockstep/sentences';
 import {
   GradingError,
   importsOf,
@@ -32,7 +33,7 @@ export async function settingsFiles(
   const published = await findPublished(file, read);
   const lock = lockFileOf(file);
   if (published !== undefined && !existsSync(lock))
-    throw new GradingError(`The autograder needs ${lock}. To write it, run: ${courseCommand(file)}`);
+    throw new GradingError(msg`The autograder needs ${lock}. To write it, run: ${courseCommand(file)}`);
   await checkAssignments(read, await usableLabs(), published);
   const files = new Map(namedFiles(read));
   const secret = readSecret(
@@ -70,9 +71,10 @@ function namedFiles({
   const outside = [...lists, ...suites, ...paths].find((path) => isAbsolute(path) || path.startsWith('../'));
   if (outside !== undefined)
     throw new GradingError(
-      `The autograder gets only files in the settings' folder. Move ${outside} there, and use a relative path.`,
+      msg`The autograder gets only files in the settings' folder. Move ${outside} there, and use a relative
+          path.`,
     );
   const missing = paths.find((path) => !existsSync(resolve(folder, path)));
-  if (missing !== undefined) throw new GradingError(`The settings name ${missing}, which doesn't exist.`);
+  if (missing !== undefined) throw new GradingError(msg`The settings name ${missing}, which doesn't exist.`);
   return paths.map((path) => [path, readFileSync(resolve(folder, path))]);
 }

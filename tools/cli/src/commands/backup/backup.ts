@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { checkBackup, ClusterRefused, restoreBackup, takeBackup } from '@lockstep/cluster';
 import { ignoreInGit } from '@lockstep/files';
 import { requireUnix } from '../../system/real-processes.ts';
@@ -41,9 +42,9 @@ export async function restore(io: Io, file: string, options: RestoreOptions): Pr
   ignoreInGit(data);
   await refusing(restoreBackup(file, data));
   const { bold } = io.colors;
-  io.out(localize(io, `restored ${shortPath(data)} from the backup taken at ${header.taken}`));
+  io.out(localize(io, msg`restored ${shortPath(data)} from the backup taken at ${header.taken}`));
   const start = bold(`lockstep run ${system} --data ${shellWord(shortPath(data))}`);
-  io.out(localize(io, `start it with ${start}, plus the options that you used before`));
+  io.out(localize(io, msg`start it with ${start}, plus the options that you used before`));
   return EXIT.ok;
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { ClusterRefused, followCluster, type BackupHeader } from '@lockstep/cluster';
 import { ignoreInGit } from '@lockstep/files';
 import { runCommand } from '../../code/run-command.ts';
@@ -39,7 +40,7 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
         data,
         signal,
         followed: ({ kind }, polledAt) => {
-          lag = localize(io, `${folder} may lack the writes since ${polledAt.toISOString()}`);
+          lag = localize(io, msg`${folder} may lack the writes since ${polledAt.toISOString()}`);
           clearTimeout(warning);
           warning = setTimeout(warn, WARN_AFTER_MS);
           copied = kind;
@@ -49,7 +50,8 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
           io.out(
             localize(
               io,
-              `an older Lockstep wrote ${folder}, so it gets a whole new copy; ${shortPath(earlier)} keeps the old one`,
+              msg`an older Lockstep wrote ${folder}, so it gets a whole new copy; ${shortPath(earlier)} keeps
+                  the old one`,
             ),
           ),
         lost: (reason) => report(false, `${where} is not responding, retrying: ${reason}`),
@@ -68,7 +70,7 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
   }
   const size = sizeOf(copied);
   io.out(
-    localize(io, `stopped; to take over, run ${bold(runCommand(io, copied, { ...size, data: folder }))}`),
+    localize(io, msg`stopped; to take over, run ${bold(runCommand(io, copied, { ...size, data: folder }))}`),
   );
   if ('peers' in size)
     io.out(

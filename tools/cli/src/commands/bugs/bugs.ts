@@ -19,7 +19,7 @@ import { interruptible } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs, GRADER_SEEDS } from '../../terminal/options.ts';
 import { Progress } from '../../terminal/progress.ts';
-import { count } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { refreshBugs } from './refresh.ts';
 import { BUGS_VERSION, reportOf, type BugReport, type bugsSchema } from './report.ts';
 import { ReferenceRuns } from './unreached.ts';
@@ -108,7 +108,7 @@ async function tryAll(
       if (signal.aborted) return true;
       const report = reportOf(trial, tests, changesNoRun);
       reports.push(report);
-      const caught = `caught with ${report.seedsCaught} of ${count(report.seeds, 'seed')}`;
+      const caught = msg`caught with ${report.seedsCaught} of ${pluralize(report.seeds, 'seed')}`;
       progress.line(`${bug.id}: ${localize(io, caught)}`);
     }
     return false;
@@ -124,7 +124,7 @@ async function withBug(...args: Parameters<typeof buildWithBug>): ReturnType<typ
     return await buildWithBug(...args);
   } catch (error) {
     if (error instanceof UsageError)
-      throw new UsageError(`${error.message} If the reference has changed, try --refresh.`);
+      throw new UsageError(msg`${error.message} If the reference has changed, try --refresh.`);
     throw error;
   }
 }

@@ -9,7 +9,7 @@ import type { CataloguedBug } from '../../labs/catalogue.ts';
 import { findLab } from '../../labs/choose.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { localize, type Io } from '../../terminal/io.ts';
-import { count } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { changesBetween } from './carry-over.ts';
 
 /** The reference's source files, keyed by the names that bug files use. */
@@ -46,15 +46,15 @@ export function refreshBugs(
     refreshed++;
     rewrite(file, outcome);
     io.out(
-      localize(io, `${bug.id}: updated. Review the changes to ${basename(file)} before you commit them.`),
+      localize(io, msg`${bug.id}: updated. Review the changes to ${basename(file)} before you commit them.`),
     );
   }
   const kept = catalogue.length - refreshed - lost;
-  const bugs = count(kept, 'bug');
+  const bugs = pluralize(kept, 'bug');
   io.out(
     kept === 1
-      ? localize(io, `${bugs} still applies, ${refreshed} updated, ${lost} to fix by hand.`)
-      : localize(io, `${bugs} still apply, ${refreshed} updated, ${lost} to fix by hand.`),
+      ? localize(io, msg`${bugs} still applies, ${refreshed} updated, ${lost} to fix by hand.`)
+      : localize(io, msg`${bugs} still apply, ${refreshed} updated, ${lost} to fix by hand.`),
   );
   return lost === 0 ? EXIT.ok : EXIT.failed;
 }

@@ -2,7 +2,8 @@ import { fit, visibleText } from '@lockstep/test-harness/text';
 import { labelOf } from '@lockstep/test-harness/trace';
 import { localize, localizeVerdict, type Io } from '../../terminal/io.ts';
 import { GRADER_SEEDS } from '../../terminal/options.ts';
-import { count, outOf, renderTable } from '../../terminal/table.ts';
+import { outOf, renderTable } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import type { BugReport } from './report.ts';
 
 /** Grading should catch every catalogued bug with at least this probability. */
@@ -17,7 +18,7 @@ export function showBugs(io: Io, reports: readonly BugReport[]): void {
   const columns = [
     { title: localize(io, 'bug') },
     { title: localize(io, 'caught'), align: 'right' },
-    { title: localize(io, `in ${GRADER_SEEDS} seeds`) },
+    { title: localize(io, msg`in ${GRADER_SEEDS} seeds`) },
     { title: localize(io, 'reason') },
   ] as const;
   io.out(renderTable(io, columns, rows));
@@ -52,7 +53,7 @@ function summaryOf(reports: readonly BugReport[]): string[] {
   const seeds = Math.max(0, ...reports.map((report) => report.seeds));
   const unreached = reports.filter(({ changesNoRun }) => changesNoRun === true).length;
   const rest = unreached === 0 ? '' : ` ${unreached} changed no run, because no test reaches the code.`;
-  const first = `${caught} of ${count(reports.length, 'bug')} caught, with ${count(seeds, 'seed')}.${rest}`;
+  const first = `${caught} of ${pluralize(reports.length, 'bug')} caught, with ${pluralize(seeds, 'seed')}.${rest}`;
   if (seeds < MIN_SEEDS_FOR_INTERVAL) return [first];
   const good = reports.filter(({ chanceAtLeast }) => chanceAtLeast >= WANTED_CHANCE).length;
   const rates = reports.map((report) => report.seedsCaught / report.seeds).sort((a, b) => a - b);
@@ -61,7 +62,7 @@ function summaryOf(reports: readonly BugReport[]): string[] {
     first,
     `Grading with ${GRADER_SEEDS} seeds catches ${good} of ${reports.length} bugs with a probability of ` +
       `at least ${percent(WANTED_CHANCE)} (lower end of the 95 % interval).`,
-    `A single seed catches the median bug with a probability of ${percent(median)}.`,
+    msg`A single seed catches the median bug with a probability of ${percent(median)}.`,
   ];
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   ChaosRefused,
   ClusterFailed,
@@ -64,7 +65,7 @@ export async function chaos(io: Io, labId: string, options: ChaosCommandOptions)
   const view = new ChaosView(io);
   const { seconds } = options;
   const causes = 'redis' in target ? localize(io, 'clients alone') : [faults].flat().join(', ');
-  io.out(localize(io, `${seconds} s of ${causes}; --seed ${seed}`));
+  io.out(localize(io, msg`${seconds} s of ${causes}; --seed ${seed}`));
   if ('code' in target) io.out(describeCode(io, target.code));
   const run = { seed, folder, seconds, events: view };
   try {
@@ -108,7 +109,10 @@ async function copyFolders(io: Io, run: Run<CopiesOptions>): Promise<number> {
   }
   if (scenes > 0)
     io.out(
-      localize(io, `No write was lost or mixed up. Refusals, each with its reason in that file: ${refusals}`),
+      localize(
+        io,
+        msg`No write was lost or mixed up. Refusals, each with its reason in that file: ${refusals}`,
+      ),
     );
   else io.err(localize(io, 'chaos: no rollback or clone was checked. This is not a pass.'));
   if (isInterrupted) return EXIT.interrupted;
@@ -127,7 +131,7 @@ async function injectFaults(io: Io, run: Run<ChaosOptions>): Promise<number> {
   const gap = gapIn(outcome, 'redis' in target || view.faults !== '');
   const unused = outcome.unused?.join(', ') ?? '';
   if (gap !== undefined) io.err(localize(io, gap));
-  else if (unused !== '') io.out(localize(io, `These faults were never injected: ${unused}.`));
+  else if (unused !== '') io.out(localize(io, msg`These faults were never injected: ${unused}.`));
   if (isInterrupted) return EXIT.interrupted;
   return gap === undefined ? EXIT.ok : EXIT.unknown;
 }
@@ -146,13 +150,13 @@ async function judge(
 ): Promise<number> {
   if (operations === writes) {
     if (stuck === undefined) io.err(localize(io, 'chaos: no read got a reply.'));
-    else io.err(localize(io, `chaos: no read got a reply: ${stuck}.`));
+    else io.err(localize(io, msg`chaos: no read got a reply: ${stuck}.`));
     return stuck === undefined ? EXIT.unknown : EXIT.failed;
   }
   const html = join(folder, 'picture.html');
   const status = await checkHistory(io, shortPath(history), { model: 'kv', html, drawsViolationsOnly: true });
   if (stuck !== undefined)
-    io.err(localize(io, `chaos: the store did not recover after the faults ended: ${stuck}.`));
+    io.err(localize(io, msg`chaos: the store did not recover after the faults ended: ${stuck}.`));
   return status === EXIT.ok && stuck !== undefined ? EXIT.failed : status;
 }
 
@@ -164,7 +168,7 @@ function faultsOf(labId: string, { faults }: ChaosCommandOptions): readonly Faul
     if (name === COPIES) throw new UsageError('The fault "copies" runs alone: leave out the others.');
     const kind = FAULT_KINDS.find((each) => each === name);
     if (kind === undefined)
-      throw new UsageError(`Unknown fault "${name}": choose from ${[...FAULT_KINDS, COPIES].join(', ')}.`);
+      throw new UsageError(msg`Unknown fault "${name}": choose from ${[...FAULT_KINDS, COPIES].join(', ')}.`);
     return kind;
   });
 }
@@ -173,7 +177,7 @@ async function targetOf(labId: string, options: ChaosCommandOptions): Promise<Ch
   const labs = await usableLabs();
   const lab = findLab(labs, labId);
   if (lab.id !== 'kv' && lab.id !== 'shardkv' && lab.id !== 'dynamo')
-    throw new UsageError(`chaos doesn't support ${lab.title}: choose kv, shardkv or dynamo.`);
+    throw new UsageError(msg`chaos doesn't support ${lab.title}: choose kv, shardkv or dynamo.`);
   if (options.redis !== undefined)
     return { redis: { ...addressOf(options.redis), ...readPassword(options) } };
   const [code] = await chooseCode(labs, lab.id, options, { code: 'ours' });
@@ -188,7 +192,7 @@ async function targetOf(labId: string, options: ChaosCommandOptions): Promise<Ch
 function addressOf(text: string): RedisAddress {
   const [, host = '', port = ''] = /^(.+):(\d{1,5})$/.exec(text) ?? [];
   if (host === '' || Number(port) < 1 || Number(port) > 65_535)
-    throw new UsageError(`--redis ${text} is not an address: use the form 127.0.0.1:6379.`);
+    throw new UsageError(msg`--redis ${text} is not an address: use the form 127.0.0.1:6379.`);
   return { host: host.replace(/^\[(.*)\]$/, '$1'), port: Number(port) };
 }
 

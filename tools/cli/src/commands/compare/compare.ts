@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { checkOutput, checkOutputFolder, hasMark, writeWhole } from '@lockstep/files';
 import { renderComparisonPage } from '@lockstep/grader';
 import {
@@ -100,7 +101,9 @@ export async function compare(io: Io, ids: readonly string[], options: CompareOp
     if (options.pages !== undefined) await writePages(io, contenders, arena, figures, options, signal);
     const failed = contenders.filter((_, i) => columns[i]?.some(({ verdict }) => verdict.status === 'fail'));
     for (const { lab } of failed)
-      io.err(localize(io, `${lab.title} failed the test. Its figures come only from the runs that passed.`));
+      io.err(
+        localize(io, msg`${lab.title} failed the test. Its figures come only from the runs that passed.`),
+      );
     return failed.length === 0 ? EXIT.ok : EXIT.failed;
   });
 }
@@ -162,7 +165,7 @@ async function loadLogs(labs: readonly LabInfo[], asked: readonly LabInfo[]): Pr
     throw new UsageError('None of the installed labs has the shared tests for replicated logs.');
   const chosen = asked.length === 0 ? labs.filter(({ contract }) => contract === arena.contract) : asked;
   const notALog = chosen.find(({ contract }) => contract !== arena.contract);
-  if (notALog !== undefined) throw new UsageError(`${notALog.title} isn't a replicated log.`);
+  if (notALog !== undefined) throw new UsageError(msg`${notALog.title} isn't a replicated log.`);
   const shelf = new ReferenceCache(engine, labs);
   return Promise.all(
     chosen.map(async (lab) => {
@@ -175,7 +178,7 @@ async function loadLogs(labs: readonly LabInfo[], asked: readonly LabInfo[]): Pr
 }
 
 function notHere({ title }: Pick<LabInfo, 'title'>): UsageError {
-  return new UsageError(`This copy of Lockstep doesn't include the reference for ${title}.`);
+  return new UsageError(msg`This copy of Lockstep doesn't include the reference for ${title}.`);
 }
 
 /** Builds the output of `--json`. */
@@ -247,5 +250,5 @@ async function writePages(
   const index = join(folder, 'index.html');
   writeWhole(resolve(index), renderComparisonPage({ figures, runs, about }));
   const report = json === true ? io.err : io.out;
-  report(localize(io, `To see the pages, open ${shortPath(resolve(index))}`));
+  report(localize(io, msg`To see the pages, open ${shortPath(resolve(index))}`));
 }

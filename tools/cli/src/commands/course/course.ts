@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { checkOutputFolder, isTemporaryName } from '@lockstep/files';
 import { readGradingConfig, type ReadConfig } from '@lockstep/grader';
 import type { Catalogue } from '@lockstep/grader/terms';
@@ -92,7 +93,9 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
   const all = withStandIns(await engine.discoverLabs(), read);
   const finished = finishWrites(target);
   if (finished !== undefined && finished.length > 0)
-    io.out(localize(io, `Finished an interrupted command, which had yet to write ${finished.join(', ')}.`));
+    io.out(
+      localize(io, msg`Finished an interrupted command, which had yet to write ${finished.join(', ')}.`),
+    );
   if (finished === undefined || options.update === true) checkFolder(target, options.update === true);
   const previous = await readPrevious(target, all);
   const { config } = options;
@@ -145,7 +148,7 @@ async function writeCourse(io: Io, target: string, options: CourseOptions): Prom
     if (existsSync(work)) refreshTypes(io, work);
   for (const name of previous.tarballs) if (name !== tarball) rmSync(join(target, 'lockstep', name));
   for (const [id, part] of Object.entries(solutions))
-    io.out(localize(io, `Students can read the worked solution of ${id} up to the end of part ${part}.`));
+    io.out(localize(io, msg`Students can read the worked solution of ${id} up to the end of part ${part}.`));
   reportTerms(io, labs, terms, read, options.update === true);
   reportCatalogues(io, terms, today, config !== undefined);
   if (options.update === true) reportUpdate(io, target, labs, previous, update);
@@ -223,9 +226,9 @@ function refuseUnaskedReferences(
   if (unasked.length === 0) return;
   const ids = unasked.map(({ id }) => id).join(',');
   throw new UsageError(
-    `This course's labs build on ${ids}. If students will ever write it, add it to the course with --labs, or as ` +
-      'an assignment, which may have "released: false". To give them our solution as readable JavaScript ' +
-      `instead, add --reference ${ids}.`,
+    msg`This course's labs build on ${ids}. If students will ever write it, add it to the course with --labs,
+        or as an assignment, which may have "released: false". To give them our solution as readable JavaScript
+        instead, add --reference ${ids}.`,
   );
 }
 
@@ -236,8 +239,8 @@ function refuseSharedCode({ own, below }: Edition, previous: PreviousCourse): vo
     const ids = own.flatMap((other) => (sharesCode(lab, other) ? other.id : [])).join(', ');
     if (ids !== '')
       throw new UsageError(
-        `The reference of ${lab.id} contains part of our solution to ${ids}, which students also write. To give ` +
-          'it to them anyway, add --with-shared-code.',
+        msg`The reference of ${lab.id} contains part of our solution to ${ids}, which students also write. To
+            give it to them anyway, add --with-shared-code.`,
       );
   }
 }
@@ -330,10 +333,10 @@ function checkFolder(target: string, isUpdate: boolean): void {
   const names = existsSync(target) ? readdirSync(target).filter((name) => name !== '.git') : [];
   const isCourse = names.includes('lockstep') && names.includes('labs');
   if (isUpdate && !isCourse) {
-    throw new UsageError(`${shortPath(target)} isn't a course created by "lockstep course".`);
+    throw new UsageError(msg`${shortPath(target)} isn't a course created by "lockstep course".`);
   }
   if (!isUpdate && isCourse) {
-    throw new UsageError(`${shortPath(target)} already contains a course. Use --update to update it.`);
+    throw new UsageError(msg`${shortPath(target)} already contains a course. Use --update to update it.`);
   }
   // An interrupted command may have left only its tarball.
   const isStarted =
@@ -342,6 +345,8 @@ function checkFolder(target: string, isUpdate: boolean): void {
       (name) => /^(lockstep-students-|unfinished-)/.test(name) || isTemporaryName(name),
     );
   if (!isUpdate && names.length > 0 && !isStarted) {
-    throw new UsageError(`${shortPath(target)} is not empty. Choose a new or empty folder for the course.`);
+    throw new UsageError(
+      msg`${shortPath(target)} is not empty. Choose a new or empty folder for the course.`,
+    );
   }
 }

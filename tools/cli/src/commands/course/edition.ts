@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { writeWhole } from '@lockstep/files';
 import { prebuiltReference, type LabInfo } from '@lockstep/test-harness/runner';
 import { createHash } from 'node:crypto';
@@ -140,7 +141,7 @@ function refuseSolutions(root: string, { own, below }: Edition, files: readonly 
   for (const lab of own) {
     const path = pathOf(lab, lab.reference);
     if (files.includes(path))
-      throw new UsageError(`Students would get the reference ${path}. Move it to its own folder in libs.`);
+      throw new UsageError(msg`Students would get the reference ${path}. Move it to its own folder in libs.`);
   }
   const [secret, given] = [own.flatMap(foldersOf), ['libs/host/', ...below.flatMap(foldersOf)]];
   const isSolution = (source: string): boolean =>
@@ -155,8 +156,8 @@ function refuseSolutions(root: string, { own, below }: Edition, files: readonly 
     const leaked = sources.filter(isSolution).join(', ');
     if (leaked !== '')
       throw new UsageError(
-        `Students would get a solution: the program ${program} contains ${leaked}. A lab must not import a ` +
-          'reference. Move what both need into the contract in libs/api.',
+        msg`Students would get a solution: the program ${program} contains ${leaked}. A lab must not import a
+            reference. Move what both need into the contract in libs/api.`,
       );
   }
 }

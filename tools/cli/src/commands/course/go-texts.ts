@@ -1,4 +1,5 @@
 /* The README and the pages of a course in Go. Their prose comes from `docs`, where it's translated. */
+import { msg } from '@lockstep/sentences';
 import { ANY_EDITION } from '@lockstep/grader/run/class-edition';
 import { REPO_ROOT, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
@@ -57,7 +58,7 @@ export function withLinksToGo(texts: Texts): Texts {
     const page = HANDOUT.test(path) ? fileName('go', language) : 'go.md';
     if (!texts.has(posix.join(posix.dirname(path), page))) continue;
     const note = translate(
-      `This page is for TypeScript. If you write Go, read [the page for Go](${page}).`,
+      msg`This page is for TypeScript. If you write Go, read [the page for Go](${page}).`,
       language,
     );
     marked.set(
@@ -106,15 +107,15 @@ function labPage({ id, title, layers }: LabInfo, { terms, year, language }: GoCo
   const [folders, readmeFile] = [codeList(goFolders(id, year)), fileName('README', language)];
   const facts = [
     year === ANY_EDITION
-      ? `Use the skeleton and handout of [MIT's labs](${MIT}), from any year.`
-      : `Use the skeleton and handout of [MIT's labs](${MIT}), from the year ${year}.`,
-    `Your code goes into ${folders}. [The README](../../${readmeFile}) shows how to test it and hand it in.`,
+      ? msg`Use the skeleton and handout of [MIT's labs](${MIT}), from any year.`
+      : msg`Use the skeleton and handout of [MIT's labs](${MIT}), from the year ${year}.`,
+    msg`Your code goes into ${folders}. [The README](../../${readmeFile}) shows how to test it and hand it in.`,
     ...(own?.assignments === undefined ? (own?.summary ?? []) : []),
     ...(own?.rules ?? []),
     ...(layers.length > 0 ? ['The grader uses your own Raft, so a bug in it can cost points here too.'] : []),
   ];
   const list = facts.map((fact) => `- ${say(fact)}\n`).join('') + assignmentsText(own, say);
-  const other = say(`The grader also accepts TypeScript, which has [its own handout](${readmeFile}).`);
+  const other = say(msg`The grader also accepts TypeScript, which has [its own handout](${readmeFile}).`);
   return `# ${say(title)}\n\n${list}\n${other}\n`;
 }
 

@@ -9,7 +9,8 @@ import {
 } from '@lockstep/test-harness/runner';
 import { basename } from 'node:path';
 import { summarize } from '../../labs/assignments.ts';
-import { count, formatPoints } from '../../terminal/table.ts';
+import { formatPoints } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { marked } from './values.ts';
 
 /** What a handout's text depends on. */
@@ -95,10 +96,10 @@ export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetti
   const notes = [
     ...Object.entries(standIns).map(
       ([id, own]) =>
-        `This course uses ${own} wherever the handout or the code says ${id}. The interface is the same.`,
+        msg`This course uses ${own} wherever the handout or the code says ${id}. The interface is the same.`,
     ),
     ...ownLayers.map(
-      (id) => `Your tests run on your own ${id}, so it also needs any optional methods that a part uses.`,
+      (id) => msg`Your tests run on your own ${id}, so it also needs any optional methods that a part uses.`,
     ),
     ...(terms?.rules ?? []),
     ...(dropped.some((id) => text.includes(`\`${id}\``))
@@ -158,7 +159,7 @@ function withParts(
         return all.replace(PARTS_TABLE, (table) => table.replace(row, '')).replace(section, '');
       const tests = graded.find((part) => part.id === id)?.tests ?? [];
       const points = Number(formatPoints(tests.reduce((sum, test) => sum + test.points, 0)));
-      const worth = say(points === 0 ? 'no points' : count(points, 'point'));
+      const worth = say(points === 0 ? 'no points' : pluralize(points, 'point'));
       return all
         .replace(PARTS_TABLE, (table) =>
           table.replace(row, (_, start: string) => `${start}${marked(`points-${id}`, points)} |\n`),

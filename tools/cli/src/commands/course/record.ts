@@ -1,4 +1,5 @@
 /* Keeps the lock file equal to the course that students have, and says what an update changes for them. */
+import { msg } from '@lockstep/sentences';
 import { GradingError } from '@lockstep/grader';
 import { compareTerms } from '@lockstep/grader/terms';
 import { realpathSync } from 'node:fs';
@@ -35,8 +36,9 @@ export function recordCourse(io: Io, config: string, target: string, old: ByLab,
   for (const line of changes) warn(line);
   if (!isOwn) {
     warn(
-      `${file} records another course, so it stays as it is. If your students use ${shortPath(target)}, delete ` +
-        'that file, and update this course with --config. For a new term, copy the settings to a new folder.',
+      msg`${file} records another course, so it stays as it is. If your students use ${shortPath(target)},
+          delete that file, and update this course with --config. For a new term, copy the settings to a new
+          folder.`,
     );
     return;
   }
@@ -48,12 +50,14 @@ export function recordCourse(io: Io, config: string, target: string, old: ByLab,
   try {
     const revised = changes.length > 0 && { revision: (lock?.revision ?? 0) + 1 };
     writeLock(config, { ...lock, ...revised, course: portablePath(dirname(file), target), published: after });
-    io.out(localize(io, `${file} records the students' terms for the grader. Keep it beside the settings.`));
+    io.out(
+      localize(io, msg`${file} records the students' terms for the grader. Keep it beside the settings.`),
+    );
   } catch (error) {
     if (isFullDisk((error as Error).message)) throw error;
     warn(
-      `Can't write ${file}, so the grader won't know the students' terms. Make its folder writable, and update ` +
-        `the course with --config. The error was: ${(error as Error).message}`,
+      msg`Can't write ${file}, so the grader won't know the students' terms. Make its folder writable, and
+          update the course with --config. The error was: ${(error as Error).message}`,
     );
   }
 }
@@ -91,8 +95,10 @@ function notesOnUpdate(before: readonly Publication[], after: readonly Publicati
     const name = told.assignment ?? told.lab;
     const now = publicationOf(after, told.lab, told.assignment);
     if (now === undefined)
-      return told.assignment === undefined ? [] : `This update withdraws ${name} from students.`;
+      return told.assignment === undefined ? [] : msg`This update withdraws ${name} from students.`;
     const lines = linesOf(compareTerms(told, now));
-    return lines.length === 0 ? [] : [`This update changes the terms of ${name} (before → now):`, ...lines];
+    return lines.length === 0
+      ? []
+      : [msg`This update changes the terms of ${name} (before → now):`, ...lines];
   });
 }

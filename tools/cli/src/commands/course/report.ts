@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { ownLayersOf } from '@lockstep/runs';
 import type { ReadConfig } from '@lockstep/grader';
 import { lockstepVersion, type Catalogue } from '@lockstep/grader/terms';
@@ -19,8 +20,8 @@ export function warnOfReferences(io: Io, { own }: Edition, previous: PreviousCou
   const added = own.filter((one) => !previous.labs.includes(one));
   for (const lab of added.filter((one) => previous.references.some((shipped) => sharesCode(shipped, one))))
     warn(
-      `Warning: an earlier version of this course contained reference code that solves some or all of ${lab.id}. ` +
-        'If you have committed that version, students can find the code in your Git history.',
+      msg`Warning: an earlier version of this course contained reference code that solves some or all of
+          ${lab.id}. If you have committed that version, students can find the code in your Git history.`,
     );
 }
 
@@ -45,19 +46,19 @@ export function reportTerms(
     say('The graded tests, points and due dates are unchanged. To change them, use --config.');
   for (const { id } of labs) {
     const names = terms.get(id)?.assignments?.map(({ assignment }) => assignment);
-    if (names !== undefined) say(`Students see these assignments of ${id}: ${names.join(', ')}.`);
+    if (names !== undefined) say(msg`Students see these assignments of ${id}: ${names.join(', ')}.`);
     else if (read?.assignments !== undefined)
-      say(`${id} is in the course with the points that it had, but has no released assignment.`);
+      say(msg`${id} is in the course with the points that it had, but has no released assignment.`);
     else if (!terms.has(id) && (terms.size > 0 || read !== undefined))
-      say(`${id} has our points and no due date. To set yours, list it in grading.yaml and use --config.`);
+      say(msg`${id} has our points and no due date. To set yours, list it in grading.yaml and use --config.`);
     else if (listed !== undefined && !(id in listed))
       say(
-        `The settings don't list ${id}, so it keeps its points and due date. To remove it, delete labs/${id} ` +
-          `and work/${id}, and update again.`,
+        msg`The settings don't list ${id}, so it keeps its points and due date. To remove it, delete
+            labs/${id} and work/${id}, and update again.`,
       );
   }
   for (const id of Object.keys(listed ?? {}).filter((one) => isUpdate && !labs.some((lab) => lab.id === one)))
-    say(`The settings list ${id}, but the course doesn't have it yet. To release it, add --labs ${id}.`);
+    say(msg`The settings list ${id}, but the course doesn't have it yet. To release it, add --labs ${id}.`);
 }
 
 /**
@@ -77,14 +78,15 @@ export function reportCatalogues(
   const names = kept.map(({ lab, assignment = lab }) => assignment).join(', ');
   if (kept.length > 0)
     say(
-      `These keep the tests that they were published with, and newer tests are ungraded: ${names}. To grade one ` +
-        `on the newer tests, add "testsFrom: ${lockstepVersion()}" to its settings.`,
+      msg`These keep the tests that they were published with, and newer tests are ungraded: ${names}. To
+          grade one on the newer tests, add "testsFrom: ${lockstepVersion()}" to its settings.`,
     );
   for (const id of terms.keys()) {
     const [first, ...others] = published.flatMap(({ lab, catalogue }) => (lab === id ? catalogue : []));
     if (others.some(({ version }) => version !== first?.version))
       say(
-        `The assignments of ${id} use different versions. A test that has changed its part may count twice, or never.`,
+        msg`The assignments of ${id} use different versions. A test that has changed its part may count
+            twice, or never.`,
       );
   }
   if (!hasSettings && kept.length > 0)
@@ -102,37 +104,39 @@ export function reportUpdate(
   { added, deleted, merged, conflicts, misstated }: Update,
 ): void {
   const say = (text: string): void => io.out(localize(io, text));
-  say(`Updated Lockstep, the suites and the handouts in ${shortPath(target)}.`);
-  if (merged.length > 0) say(`Kept your edits in ${merged.join(', ')}.`);
-  if (deleted.length > 0) say(`These files have changed, but stay deleted: ${deleted.join(', ')}.`);
+  say(msg`Updated Lockstep, the suites and the handouts in ${shortPath(target)}.`);
+  if (merged.length > 0) say(msg`Kept your edits in ${merged.join(', ')}.`);
+  if (deleted.length > 0) say(msg`These files have changed, but stay deleted: ${deleted.join(', ')}.`);
   const isOfNewLab = (path: string): boolean =>
     labs.some((lab) => !previous.labs.includes(lab) && path.startsWith(`labs/${lab.id}/`));
   const others = added.filter((path) => !isOfNewLab(path));
-  if (others.length > 0) say(`Added these files: ${others.join(', ')}.`);
+  if (others.length > 0) say(msg`Added these files: ${others.join(', ')}.`);
   for (const { id } of previous.removed.filter((lab) => !labs.includes(lab)))
-    say(`Removed ${id} from the course, because you deleted its folders.`);
+    say(msg`Removed ${id} from the course, because you deleted its folders.`);
   for (const lab of labs) {
-    if (!previous.labs.includes(lab)) say(`Added ${lab.title}, with its starter in work/${lab.id}.`);
+    if (!previous.labs.includes(lab)) say(msg`Added ${lab.title}, with its starter in work/${lab.id}.`);
     else if (!existsSync(join(target, 'labs', lab.id, 'README.md')))
       say(
-        `labs/${lab.id}/README.md is deleted, but the course still has that lab, so its site shows our handout.`,
+        msg`labs/${lab.id}/README.md is deleted, but the course still has that lab, so its site shows our
+            handout.`,
       );
   }
   for (const { path, theirs, ours } of misstated)
-    say(visibleLines(`${path} says "${theirs}", but the grader goes by "${ours}".`));
+    say(visibleLines(msg`${path} says "${theirs}", but the grader goes by "${ours}".`));
   for (const [path, passages] of conflicts) {
     io.out('');
     if (!existsSync(join(target, path + CONFLICT))) {
-      say(`${path} still has the markers of a conflict.`);
+      say(msg`${path} still has the markers of a conflict.`);
       continue;
     }
     say(
-      `Conflict: you and an update changed the same lines of ${path}. It has your version of those lines, ` +
-        'and all other changes.',
+      msg`Conflict: you and an update changed the same lines of ${path}. It has your version of those lines,
+          and all other changes.`,
     );
     if (passages !== '') io.out(visibleLines(passages));
     say(
-      `${path}${CONFLICT} shows both versions. Correct ${path} if you need to, and then delete ${path}${CONFLICT}.`,
+      msg`${path}${CONFLICT} shows both versions. Correct ${path} if you need to, and then delete
+          ${path}${CONFLICT}.`,
     );
   }
   if (conflicts.size > 0) io.out('');
@@ -159,10 +163,13 @@ export function reportCourse(
   const path = shortPath(target);
   const layered = labs.filter((lab) => own.some(({ id }) => ownLayersOf(lab).includes(id)));
   io.out(
-    localize(io, `Wrote the course to ${path}: ${labs.map(({ title }) => localize(io, title)).join(', ')}.`),
+    localize(
+      io,
+      msg`Wrote the course to ${path}: ${labs.map(({ title }) => localize(io, title)).join(', ')}.`,
+    ),
   );
   for (const lab of layered) {
-    io.out(localize(io, `${lab.title} runs on the student's own ${ownLayersOf(lab).join(', ')}.`));
+    io.out(localize(io, msg`${lab.title} runs on the student's own ${ownLayersOf(lab).join(', ')}.`));
   }
   io.out('');
   io.out(localize(io, 'Next: publish the folder as your own repository. To grade the submissions, run'));
@@ -174,7 +181,7 @@ export function reportCourse(
     const command = `${ownCommand()} course ${shellWord(path)} --update --reference ${id}`;
     const assigned = layered[0]?.standIns?.[id] ?? id;
     io.out(
-      localize(io, `After the deadline for ${assigned}, run "${command}" to add our compiled reference.`),
+      localize(io, msg`After the deadline for ${assigned}, run "${command}" to add our compiled reference.`),
     );
   }
 }

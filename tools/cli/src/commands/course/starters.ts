@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { toJson } from '@lockstep/runs';
 import type { Files } from '@lockstep/handouts/files';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -28,7 +29,7 @@ export function startersOf(
       io.out(
         localize(
           io,
-          `The site and "lockstep new" now give students the code in work/${lab.id} as their starter.`,
+          msg`The site and "lockstep new" now give students the code in work/${lab.id} as their starter.`,
         ),
       );
     const added = Object.keys(ours).filter((name) => !(name in first) && !existsSync(join(work, name)));
@@ -36,7 +37,7 @@ export function startersOf(
       io.out(
         localize(
           io,
-          `Students add the starter's newer files with "npx lockstep new ${lab.id}": ${added.join(', ')}.`,
+          msg`Students add the starter's newer files with "npx lockstep new ${lab.id}": ${added.join(', ')}.`,
         ),
       );
   }

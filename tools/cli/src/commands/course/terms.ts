@@ -22,7 +22,8 @@ import { publicationOf, type Publication, type RecordedCourseTerms } from '../..
 import { cataloguesIn, chooseCatalogues, gradedResults } from '../../grading/published.ts';
 import { UsageError } from '../../terminal/exit.ts';
 import { isInside, shortPath } from '../../terminal/shell.ts';
-import { count, formatPoints } from '../../terminal/table.ts';
+import { formatPoints } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { stockCatalogue, type PreviousCourse } from './previous.ts';
 import { addAssignment, gradedIn } from './whole-lab.ts';
 
@@ -86,9 +87,9 @@ export function refuseNewCatalogues(
   });
   if (changed.length > 0)
     throw new UsageError(
-      `This update would change the tests or points of these labs, which have no settings: ` +
-        `${changed.map(({ id }) => id).join(', ')}. To keep what students have, list the labs in grading.yaml, and ` +
-        "update with --config. To give them this version's, add --confirm-changes.",
+      msg`This update would change the tests or points of these labs, which have no settings:
+          ${changed.map(({ id }) => id).join(', ')}. To keep what students have, list the labs in grading.yaml,
+          and update with --config. To give them this version's, add --confirm-changes.`,
     );
 }
 
@@ -101,8 +102,8 @@ export function refuseMissingTests(terms: CourseTerms, lab: string, today: Catal
   );
   if (missing.length > 0)
     throw new GradingError(
-      `The course grades ${lab} on tests that no longer exist: ${[...new Set(missing)].join(', ')}. ` +
-        'List them under "drop" or "award" in the settings, and update the course with --config.',
+      msg`The course grades ${lab} on tests that no longer exist: ${[...new Set(missing)].join(', ')}. List
+          them under "drop" or "award" in the settings, and update the course with --config.`,
     );
 }
 
@@ -118,8 +119,9 @@ function refuseOtherTerm(
   const { due, catalogue } = lab.terms;
   if (catalogue.version === lockstepVersion() || due === undefined || due === terms[lab.id]?.due) return;
   throw new GradingError(
-    `${shortPath(assignment.results)} has results with another due date: ${due}. If they are from an earlier term, ` +
-      `copy the settings to a new folder. Otherwise, add "testsFrom: ${catalogue.version}" to ${assignment.name}.`,
+    msg`${shortPath(assignment.results)} has results with another due date: ${due}. If they are from an
+        earlier term, copy the settings to a new folder. Otherwise, add "testsFrom: ${catalogue.version}" to
+        ${assignment.name}.`,
   );
 }
 
@@ -162,7 +164,7 @@ function termsOfLab(
   const total = tests.reduce((sum, { points }) => sum + points, manualPoints);
   const onTop = manual.map(
     ([name, points]) =>
-      `Up to ${formatPoints(points)} points for ${name} come on top of the tests. Your teacher gives them.`,
+      msg`Up to ${formatPoints(points)} points for ${name} come on top of the tests. Your teacher gives them.`,
   );
   const hasCeiling = (plan.safetyCeiling ?? plan.raceCeiling) !== undefined;
   return {
@@ -206,12 +208,12 @@ function summaryOf(assignment: string | undefined, total: number, hidden: number
   const [all, some] = [total, hidden].map(formatPoints);
   if (assignment !== undefined)
     return [
-      `Assignment ${assignment} is worth ${all} points, and is due on ${due}.`,
-      ...(hidden === 0 ? [] : [`That includes ${some} for hidden tests.`]),
+      msg`Assignment ${assignment} is worth ${all} points, and is due on ${due}.`,
+      ...(hidden === 0 ? [] : [msg`That includes ${some} for hidden tests.`]),
     ];
   return [
-    ...(hidden === 0 ? [] : [`The lab is worth ${all} points, including ${some} for hidden tests.`]),
-    ...(due === undefined ? [] : [`The lab is due on ${due}.`]),
+    ...(hidden === 0 ? [] : [msg`The lab is worth ${all} points, including ${some} for hidden tests.`]),
+    ...(due === undefined ? [] : [msg`The lab is due on ${due}.`]),
   ];
 }
 
@@ -219,7 +221,7 @@ function commitRules({ commit }: Grading): string[] {
   if (commit === undefined) return [];
   return commit === 'before-deadline'
     ? ["The grader takes your last commit before the deadline. Later commits don't count."]
-    : [`The grader takes the commit with the tag ${commit.tag}, so push that tag too.`];
+    : [msg`The grader takes the commit with the tag ${commit.tag}, so push that tag too.`];
 }
 
 function lateRules(plan: LabPlan, grading: Grading): string[] {
@@ -227,16 +229,20 @@ function lateRules(plan: LabPlan, grading: Grading): string[] {
   if (late === undefined || grading.commit === 'before-deadline') return [];
   const { freeDays, penaltyPerDay, penaltyPerHour, maxPenalty, lastDay } = late;
   const term =
-    grading.termDays && count(grading.termDays.days, `free late ${grading.termDays.unit ?? 'day'}`);
-  const free = count(freeDays, 'free late day');
+    grading.termDays && pluralize(grading.termDays.days, `free late ${grading.termDays.unit ?? 'day'}`);
+  const free = pluralize(freeDays, 'free late day');
   return [
     penaltyPerHour === undefined
-      ? `Each late day costs ${penaltyPerDay} % of your points.`
-      : `Each late hour costs ${penaltyPerHour} % of your points.`,
-    ...(maxPenalty === undefined ? [] : [`The late penalty is at most ${maxPenalty} %.`]),
-    ...(freeDays === 0 ? [] : [grading.assignment ? `An assignment has ${free}.` : `This lab has ${free}.`]),
-    ...(term === undefined ? [] : [`You have ${term} for all labs of the term together.`]),
-    ...(lastDay === undefined ? [] : [`Work that is more than ${count(lastDay, 'day')} late earns nothing.`]),
+      ? msg`Each late day costs ${penaltyPerDay} % of your points.`
+      : msg`Each late hour costs ${penaltyPerHour} % of your points.`,
+    ...(maxPenalty === undefined ? [] : [msg`The late penalty is at most ${maxPenalty} %.`]),
+    ...(freeDays === 0
+      ? []
+      : [grading.assignment ? msg`An assignment has ${free}.` : msg`This lab has ${free}.`]),
+    ...(term === undefined ? [] : [msg`You have ${term} for all labs of the term together.`]),
+    ...(lastDay === undefined
+      ? []
+      : [msg`Work that is more than ${pluralize(lastDay, 'day')} late earns nothing.`]),
   ];
 }
 
@@ -251,14 +257,14 @@ function scoringRules(
       : []),
     ...(safetyCeiling === undefined
       ? []
-      : [`Code that violates a safety property earns at most ${safetyCeiling} % of the points.`]),
+      : [msg`Code that violates a safety property earns at most ${safetyCeiling} % of the points.`]),
     ...(raceCeiling === undefined
       ? []
-      : [`Code in Go that has a data race earns at most ${raceCeiling} % of the points.`]),
+      : [msg`Code in Go that has a data race earns at most ${raceCeiling} % of the points.`]),
     ...lab.layers.map((id) =>
       layers === 'own'
-        ? `The grader runs this lab on your own ${lab.standIns?.[id] ?? id}, so hand in both.`
-        : `The grader runs this lab on a correct ${id}, so a bug in yours costs no points here.`,
+        ? msg`The grader runs this lab on your own ${lab.standIns?.[id] ?? id}, so hand in both.`
+        : msg`The grader runs this lab on a correct ${id}, so a bug in yours costs no points here.`,
     ),
   ];
 }
@@ -274,8 +280,8 @@ export function refusePrivateFiles(file: string, read: ReadConfig, target: strin
   );
   if (inside.length > 0)
     throw new UsageError(
-      `Students would get these private files: ${inside.map(shortPath).join(', ')}. Move them out of the course's ` +
-        "folder. If you have committed them, remove them from the repository's history too.",
+      msg`Students would get these private files: ${inside.map(shortPath).join(', ')}. Move them out of the
+          course's folder. If you have committed them, remove them from the repository's history too.`,
     );
 }
 

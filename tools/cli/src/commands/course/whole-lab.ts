@@ -1,4 +1,5 @@
 /* A lab's terms over several weeks. */
+import { msg } from '@lockstep/sentences';
 import { partOfTest, testsOf } from '@lockstep/runs';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 import type { RecordedCourseTerms } from '../../grading/course-terms.ts';
@@ -28,7 +29,7 @@ export function addAssignment(terms: CourseTerms | undefined, last: RecordedCour
     hiddenPoints: terms.hiddenPoints + last.hiddenPoints,
     summary: [
       ...assignments.flatMap(({ summary }) => summary),
-      `Each assignment is graded separately. For its points, name it: npx lockstep test ${last.assignment}`,
+      msg`Each assignment is graded separately. For its points, name it: npx lockstep test ${last.assignment}`,
     ],
     rules: terms.rules.filter((rule) => last.rules.includes(rule)),
     scoring: {

@@ -7,7 +7,8 @@ import { readCatalogue, type CataloguedBug } from '../../labs/catalogue.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
-import { count, renderTable } from '../../terminal/table.ts';
+import { renderTable } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { exploreOne, type ExploringOptions } from './explore-scenario.ts';
 
 /** The options of a search for catalogued bugs. */
@@ -47,7 +48,8 @@ export async function exploreBugs(
       findBug(io, labs, lab, scenarios, catalogued, options, signal),
     );
     if (find === 'interrupted') return EXIT.interrupted;
-    const outcome = find === undefined ? 'not found' : `found in ${count(find.report.schedules, 'schedule')}`;
+    const outcome =
+      find === undefined ? 'not found' : msg`found in ${pluralize(find.report.schedules, 'schedule')}`;
     io.err(`${id}: ${localize(io, outcome)}`);
     rows.push(rowOf(io, id, find));
     if (find !== undefined) found++;
@@ -56,7 +58,7 @@ export async function exploreBugs(
     title: localize(io, title),
   }));
   io.out(renderTable(io, columns, rows));
-  io.out(io.colors.bold(localize(io, `${found} of ${count(bugs.length, 'bug')} found.`)));
+  io.out(io.colors.bold(localize(io, msg`${found} of ${pluralize(bugs.length, 'bug')} found.`)));
   return found === bugs.length ? EXIT.ok : EXIT.failed;
 }
 

@@ -15,7 +15,7 @@ import {
 import { asInternalError } from '../../terminal/internal-error.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
-import { count } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 
 /** Options for exploring a scenario. */
 export interface ExploringOptions {
@@ -99,11 +99,11 @@ export function describeReport(
   { schedules, classes, crashPoints, deviations, found, isCut }: ExploreReport,
 ): string {
   const parts = [
-    count(schedules, 'schedule'),
-    `${classes} different orders of events`,
-    `${count(crashPoints, 'crash point')} tried`,
-    `up to ${count(deviations, 'deviation')} in one`,
-    found.length === 0 ? 'no violation' : count(found.length, 'violation'),
+    pluralize(schedules, 'schedule'),
+    msg`${classes} different orders of events`,
+    `${pluralize(crashPoints, 'crash point')} tried`,
+    msg`up to ${pluralize(deviations, 'deviation')} in one`,
+    found.length === 0 ? 'no violation' : pluralize(found.length, 'violation'),
   ];
   const all = parts.map((part) => localize(io, part)).join(localize(io, ', '));
   return isCut ? all + localize(io, ' (stopped at the limit)') : all;

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { describeSkipped, type LoadedImplementation } from '@lockstep/runs';
 import { describeSchedule, type ExploreReport } from '@lockstep/test-harness/explore';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
@@ -32,7 +33,7 @@ export async function explore(io: Io, labId: string | undefined, typed: ExploreO
   const [{ lab, options }] = await chooseCode(labs, labId, typed, bug && { code: 'ours' });
   if (lab.course && lab.searched?.length === 0 && (minutes !== undefined || lab.scenarios.length === 0)) {
     const instead = `${ownCommand()} test ${commandName(lab)} --minutes 5`;
-    throw new UsageError(`Exploring needs a later part of this lab. To try new seeds instead: ${instead}`);
+    throw new UsageError(msg`Exploring needs a later part of this lab. To try new seeds instead: ${instead}`);
   }
   if (minutes !== undefined && typed.scenario !== undefined)
     io.err(localize(io, '--minutes searches random runs, and ignores --scenario.'));
@@ -73,7 +74,7 @@ function chooseScenarios(lab: LabInfo, names: readonly string[] | undefined): re
   if (lab.scenarios.length === 0) {
     const search = `${ownCommand()} explore ${commandName(lab)} --minutes 5`;
     throw new UsageError(
-      `${commandName(lab)} has no scenarios to explore. To search random runs instead: ${search}`,
+      msg`${commandName(lab)} has no scenarios to explore. To search random runs instead: ${search}`,
     );
   }
   return (names ?? lab.scenarios.map(({ id }) => id)).map((name) => {
@@ -81,7 +82,7 @@ function chooseScenarios(lab: LabInfo, names: readonly string[] | undefined): re
     if (found !== undefined) return found;
     const known = lab.scenarios.map(({ id }) => short(id));
     throw new UsageError(
-      `${lab.course?.assignment ?? lab.title} has no scenario "${name}". ${suggest(name, known)}`,
+      msg`${lab.course?.assignment ?? lab.title} has no scenario "${name}". ${suggest(name, known)}`,
     );
   });
 }
@@ -95,7 +96,7 @@ async function showFirst(
 ): Promise<void> {
   const [first] = found;
   if (first === undefined) return;
-  io.out(`  ${localize(io, `First violation: ${describeSchedule(first.schedule)}`)}`);
+  io.out(`  ${localize(io, msg`First violation: ${describeSchedule(first.schedule)}`)}`);
   io.out('');
   await showFound(io, loaded, scenario, askedRun(scenario, seed, first.schedule), first.result);
 }

@@ -12,7 +12,7 @@ import { asInternalError } from '../../terminal/internal-error.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
-import { count } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { readSearchState, writeSearchState } from './search-state.ts';
 import { showFound } from './show-found.ts';
 
@@ -34,7 +34,7 @@ export async function searchFor(
   lab: LabInfo,
   options: SearchForOptions,
 ): Promise<number> {
-  if (lab.searched === undefined) throw new UsageError(`${lab.title} has no randomized tests to search.`);
+  if (lab.searched === undefined) throw new UsageError(msg`${lab.title} has no randomized tests to search.`);
   if (options.bug !== undefined) return searchForBugs(io, labs, lab, options, options.bug);
   const loaded = await loadImplementation(labs, lab, options);
   if (loaded.lab.searched?.length === 0)
@@ -45,7 +45,9 @@ export async function searchFor(
   const code = await codeOf(loaded, options.seed);
   const from = readSearchState(path, code);
   if (from !== undefined)
-    io.err(`${lab.id}: ${localize(io, `resuming after ${count(from.runs, 'run')} of an earlier search`)}`);
+    io.err(
+      `${lab.id}: ${localize(io, msg`resuming after ${pluralize(from.runs, 'run')} of an earlier search`)}`,
+    );
   const { isInterrupted, report } = await searchOnce(io, loaded, options, from);
   writeSearchState(path, code, report.state);
   const { found, state } = report;
@@ -71,7 +73,7 @@ async function searchOnce(
   const isOver = (state: SearchState): boolean => {
     const now = performance.now();
     if (now - saidAt >= LINE_EVERY_MS) {
-      const since = localize(io, `${state.news - keptThen} of them since the last line`);
+      const since = localize(io, msg`${state.news - keptThen} of them since the last line`);
       io.err(`${loaded.lab.id}: ${localize(io, describeState(state))}, ${since}`);
       saidAt = now;
       keptThen = state.news;
@@ -111,14 +113,14 @@ async function searchForBugs(
     if (isInterrupted) return EXIT.interrupted;
     if (report.found !== undefined) found++;
     const outcome = report.found === undefined ? 'not found' : 'found';
-    io.out(`${bug.id}: ${localize(io, `${outcome} in ${count(report.state.runs, 'run')}`)}`);
+    io.out(`${bug.id}: ${localize(io, `${outcome} in ${pluralize(report.state.runs, 'run')}`)}`);
   }
-  io.out(io.colors.bold(localize(io, `${found} of ${count(catalogue.length, 'bug')} found.`)));
+  io.out(io.colors.bold(localize(io, msg`${found} of ${pluralize(catalogue.length, 'bug')} found.`)));
   return found === catalogue.length ? EXIT.ok : EXIT.failed;
 }
 
 function describeState({ runs, news }: SearchState): string {
-  return `${count(runs, 'run')}, ${news} with new behavior`;
+  return msg`${pluralize(runs, 'run')}, ${news} with new behavior`;
 }
 
 /** Hashes everything that a run depends on, apart from its plan. */

@@ -8,7 +8,8 @@ import {
 } from '@lockstep/grader';
 import { visibleText } from '@lockstep/test-harness/text';
 import { localize, type Io } from '../../terminal/io.ts';
-import { count, formatPoints, renderTable } from '../../terminal/table.ts';
+import { formatPoints, renderTable } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 
 /** If many students' points changed for the same reason, print only this many names. */
 const SHOWN = 3;
@@ -28,18 +29,18 @@ export function showChanges(io: Io, before: Results, after: Results): void {
   );
   const ungraded = after.submissions.filter(({ status }) => status !== 'graded').map(fullName);
   io.out('');
-  if (old !== own) io.out(localize(io, `The earlier results are for ${old}, but these are for ${own}.`));
+  if (old !== own) io.out(localize(io, msg`The earlier results are for ${old}, but these are for ${own}.`));
   if (before.lockstepVersion !== after.lockstepVersion)
-    io.out(visibleText(localize(io, `The earlier results are from Lockstep ${before.lockstepVersion}.`)));
+    io.out(visibleText(localize(io, msg`The earlier results are from Lockstep ${before.lockstepVersion}.`)));
   if (ungraded.length > 0)
-    io.out(localize(io, `Held grades, which have no points to compare: ${ungraded.length}.`));
+    io.out(localize(io, msg`Held grades, which have no points to compare: ${ungraded.length}.`));
   if (changes.length === 0) {
     if (old === own && ungraded.length < after.submissions.length) io.out(localize(io, 'No points changed.'));
     return;
   }
   const { common, single } = groupChanges(changes);
   const shared = common.map(({ cause, names, difference = 0 }) => [
-    `${visibleText(names.slice(0, SHOWN).join(', '))}${localize(io, ` and ${names.length - SHOWN} more`)}`,
+    `${visibleText(names.slice(0, SHOWN).join(', '))}${localize(io, msg` and ${names.length - SHOWN} more`)}`,
     difference === 0 ? '' : `${difference > 0 ? '+' : ''}${formatPoints(difference)}`,
     visibleText(localize(io, cause)),
   ]);
@@ -81,7 +82,7 @@ export function showChanges(io: Io, before: Results, after: Results): void {
   io.out(
     localize(
       io,
-      `${count(changes.length, 'result')} of ${after.submissions.length + rowless.length} changed`,
+      msg`${pluralize(changes.length, 'result')} of ${after.submissions.length + rowless.length} changed`,
     ),
   );
 }
@@ -106,6 +107,6 @@ function showDifferences(io: Io, changes: readonly PointsChange[]): void {
       )
       .join('; ');
   const [gained, lost] = [listOf(1), listOf(-1)];
-  if (gained !== '') io.out(localize(io, `Gained points: ${gained}`));
-  if (lost !== '') io.out(localize(io, `Lost points: ${lost}`));
+  if (gained !== '') io.out(localize(io, msg`Gained points: ${gained}`));
+  if (lost !== '') io.out(localize(io, msg`Lost points: ${lost}`));
 }

@@ -2,7 +2,7 @@ import { fullName, type Activity, type GradeProgress, type SubmissionResult } fr
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { Presets, SingleBar } from 'cli-progress';
 import { localize, type Io } from '../../terminal/io.ts';
-import { count } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { scoreLine } from './class-table.ts';
 import { duration } from './duration.ts';
 import { Pace } from './pace.ts';
@@ -90,10 +90,12 @@ export class ClassProgress implements GradeProgress {
     const { all, done, runs, slowest } = this.#pace;
     const leftMs = this.#pace.leftMs();
     const parts = [
-      `${done} of ${count(all, 'submission')}`,
-      count(runs, 'run'),
+      `${done} of ${pluralize(all, 'submission')}`,
+      pluralize(runs, 'run'),
       ...[...this.#busy].slice(0, 1).map(([name, activity]) => describeActivity(activity, name)),
-      ...(leftMs === undefined || leftMs < 1000 || done === all ? [] : [`about ${duration(leftMs)} to go`]),
+      ...(leftMs === undefined || leftMs < 1000 || done === all
+        ? []
+        : [msg`about ${duration(leftMs)} to go`]),
       ...(slowest === undefined
         ? []
         : [`slowest: ${fit(visibleText(slowest.name), 24)} (${duration(slowest.ms)})`]),
@@ -119,6 +121,8 @@ export class ClassProgress implements GradeProgress {
 
 function describeActivity(activity: Activity, submission: string): string {
   const name = fit(visibleText(submission), 24);
-  if (activity === 'compiling') return `compiling the code of ${name}`;
-  return activity === 'recording' ? `recording the failures of ${name}` : `checking ${name} for data races`;
+  if (activity === 'compiling') return msg`compiling the code of ${name}`;
+  return activity === 'recording'
+    ? msg`recording the failures of ${name}`
+    : msg`checking ${name} for data races`;
 }

@@ -22,7 +22,8 @@ import { groupsOf } from '@lockstep/grader/similarity/rings';
 import { fit, visibleText } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';
 import { localize, type Io } from '../../terminal/io.ts';
-import { count, formatPoints, outOf, renderTable } from '../../terminal/table.ts';
+import { formatPoints, outOf, renderTable } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { showHeld } from './held-list.ts';
 import { studentNamesOf } from './preview-table.ts';
 
@@ -71,7 +72,7 @@ export function showClass(
   showHeld(io, all);
   io.out(renderTable(io, columns, rows));
   const others = all.submissions.length - results.submissions.length;
-  if (others > 0) io.out(localize(io, `${count(others, 'other result')} unchanged`));
+  if (others > 0) io.out(localize(io, `${pluralize(others, 'other result')} unchanged`));
   for (const line of describeRemedies(all)) io.out(visibleText(localize(io, line)));
   showNotes(io, results.submissions);
   if (similarity !== undefined) showSimilarity(io, similarity, all);
@@ -82,7 +83,7 @@ export function showClass(
   if (rows.length > SCREEN_LINES && held.length > 0)
     io.out(
       io.colors.yellow(
-        localize(io, `${describeHeld(held)}. The list is above the table, and in the report.`),
+        localize(io, msg`${describeHeld(held)}. The list is above the table, and in the report.`),
       ),
     );
   io.out(localize(io, `Report:  ${join(out, 'report.html')}`));
@@ -141,7 +142,7 @@ function showNotes(io: Io, submissions: readonly SubmissionResult[]): void {
   const routine = [...names.keys()].filter((note) => !others.has(note));
   routine.slice(0, SHOWN.notes).forEach(show);
   if (routine.length > SHOWN.notes)
-    io.out(localize(io, `${count(routine.length - SHOWN.notes, 'further note')} in the report`));
+    io.out(localize(io, msg`${pluralize(routine.length - SHOWN.notes, 'further note')} in the report`));
   for (const note of others) show(note);
 }
 
@@ -165,7 +166,7 @@ function showSimilarity(
       .slice(0, SIMILAR.groups)
       .map((group) => describeGroup(group, { say, list: (all) => all.map(nameOf).join(', ') }));
     if (own.length > lines.length)
-      lines.push(say(`${count(own.length - lines.length, 'further group')} in the report`));
+      lines.push(say(msg`${pluralize(own.length - lines.length, 'further group')} in the report`));
     if (own.length === 0 && one.compared.length > 0)
       lines.push(say('No similar code was found in what was compared.'));
     for (const line of [...lines, ...describeCoverage(one, { say, list })])
@@ -176,14 +177,14 @@ function showSimilarity(
 
 function shortList(io: Io, names: readonly string[], most: number): string {
   const more = names.length - most;
-  return `${names.slice(0, most).join(', ')}${more > 0 ? localize(io, ` and ${more} more`) : ''}`;
+  return `${names.slice(0, most).join(', ')}${more > 0 ? localize(io, msg` and ${more} more`) : ''}`;
 }
 
 /** Summarizes a submission in one line of the progress log. */
 export function scoreLine(io: Io, { status, points, possible, labs, holds }: SubmissionResult): string {
   const reason = (holds?.[0]?.text ?? labs.find((lab) => lab.reason !== undefined)?.reason)?.split('\n')[0];
   const score =
-    status === 'not-graded' ? 'held' : `${formatPoints(points)} of ${formatPoints(possible)} points`;
+    status === 'not-graded' ? 'held' : msg`${formatPoints(points)} of ${formatPoints(possible)} points`;
   return localize(io, score) + (reason === undefined ? '' : ` (${visibleText(localize(io, reason))})`);
 }
 
@@ -219,8 +220,10 @@ function whatHappened(io: Io, { reason, tests, raceCheck }: LabResult): string {
     .map(([what, n]) => (n === 1 ? localize(io, what) : `${localize(io, what)} (${n})`));
   const races = raceCheck?.races.length ?? 0;
   // The table cuts off the end of the list.
-  if (races > 0) reasons.unshift(localize(io, count(races, 'data race')));
+  if (races > 0) reasons.unshift(localize(io, pluralize(races, 'data race')));
   if (faults > 0)
-    reasons.push(localize(io, `${count(faults, 'test')} not counted because of a problem in the suite`));
+    reasons.push(
+      localize(io, msg`${pluralize(faults, 'test')} not counted because of a problem in the suite`),
+    );
   return reasons.join(', ');
 }

@@ -45,7 +45,8 @@ import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { shortPath } from '../../terminal/shell.ts';
-import { count, renderTable } from '../../terminal/table.ts';
+import { renderTable } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { showChanges } from './changes-table.ts';
 import { ClassProgress } from './class-progress.ts';
 import { showClass } from './class-table.ts';
@@ -77,7 +78,7 @@ export async function grade(
     const graded = grading.plans.map(({ lab }) => lab);
     checkSourcesFolder(options.sources, graded, rules);
     const written = await copySources(engine, list.submissions, graded, resolve(options.sources), prepared);
-    io.err(localize(io, `The sources of ${count(written, 'submission')} are in ${options.sources}.`));
+    io.err(localize(io, msg`The sources of ${pluralize(written, 'submission')} are in ${options.sources}.`));
   }
   if (options.dryRun === true) {
     if (options.queue !== undefined) {
@@ -105,7 +106,7 @@ export async function grade(
   const kept = graded.results.submissions.length - graded.updated.size;
   showComparisons(isForPrograms ? toErrors(io) : io, graded, isInterrupted ? undefined : compared);
   if ((compared ?? expected) !== undefined && kept > 0 && !isInterrupted)
-    io.err(localize(io, `Results that were compared without being graded again: ${kept}.`));
+    io.err(localize(io, msg`Results that were compared without being graded again: ${kept}.`));
   const warnings = grading.termDays ? notesOnOutdatedTerm(prepared.read, grading.termDays) : [];
   for (const note of warnings) io.err(io.errColors.yellow(visibleText(localize(io, note))));
   return settle(io, graded, expected, isInterrupted);
@@ -115,7 +116,7 @@ export async function grade(
 function showComparisons(io: Io, { results, former }: FolderGrade, compared: Results | undefined): void {
   if (former !== undefined) {
     showChanges(io, former.results, results);
-    io.out(visibleText(localize(io, `The former results are in ${shortPath(former.path)}.`)));
+    io.out(visibleText(localize(io, msg`The former results are in ${shortPath(former.path)}.`)));
   }
   if (compared === undefined || isDeepStrictEqual(compared, former?.results)) return;
   if (former !== undefined) io.out(`\n${localize(io, 'Compared with the results of --compare:')}`);
@@ -160,14 +161,15 @@ async function run(
   progress.line(
     localize(
       io,
-      `grading ${count(submissions.length, 'submission')} with ${count(grading.seeds, 'seed')} per test`,
+      msg`grading ${pluralize(submissions.length, 'submission')} with ${pluralize(grading.seeds, 'seed')} per
+          test`,
     ),
   );
   // With a queue, each worker prints its own sandbox.
   if (options.queue === undefined) for (const line of describeSandbox()) progress.line(localize(io, line));
   for (const note of grading.notes) io.err(visibleText(localize(io, note)));
   if (submissions.length > 1)
-    io.err(localize(io, `results so far: ${join(options.out, 'unfinished/report.html')}`));
+    io.err(localize(io, msg`results so far: ${join(options.out, 'unfinished/report.html')}`));
   try {
     return await withGradingBackend(options, labs, say, (engine, pace) =>
       gradeIntoFolder(withOwnLayers(withControlRuns(engine), grading), labs, submissions, grading, folder, {
@@ -203,14 +205,14 @@ function readExpected(file: string): Expected {
   try {
     json = readJson(resolve(file), RESULTS_LIMIT);
   } catch (error) {
-    throw new UsageError(`Can't read expected scores from ${file}: ${(error as Error).message}`);
+    throw new UsageError(msg`Can't read expected scores from ${file}: ${(error as Error).message}`);
   }
   const parsed = expectedSchema.safeParse(json);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   throw new UsageError(
-    `${file} isn't a valid file of expected scores: at "${issue?.path.join('.') ?? ''}", ` +
-      `${issue?.message ?? ''}`,
+    msg`${file} isn't a valid file of expected scores: at "${issue?.path.join('.') ?? ''}",
+        ${issue?.message ?? ''}`,
   );
 }
 

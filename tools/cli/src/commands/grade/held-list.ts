@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { fullName, type Results } from '@lockstep/grader';
 import {
   describeHeld,
@@ -42,7 +43,7 @@ function linesOf(io: Io, { reason, text, grades, advice, accept }: HeldGroup): s
       `- ${fullName(row)} ${localize(io, describeWouldGet(row))}`,
       ...texts.flatMap(linesIn).map((line) => `  ${line}`),
     ]),
-    ...(more > 0 ? [`- ${localize(io, `${more} more in the report`)}`] : []),
+    ...(more > 0 ? [`- ${localize(io, msg`${more} more in the report`)}`] : []),
     `${localize(io, 'To settle:')} ${localize(io, advice)}`,
     ...(accept === undefined ? [] : [`${localize(io, 'Or accept these points:')} ${accept}`]),
   ];

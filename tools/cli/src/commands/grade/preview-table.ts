@@ -3,7 +3,8 @@ import { heldRows } from '@lockstep/grader/settle/held';
 import { lateLabel } from '@lockstep/grader/time/late';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { localize, type Io } from '../../terminal/io.ts';
-import { count, renderTable } from '../../terminal/table.ts';
+import { renderTable } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { duration } from './duration.ts';
 
 /** Prints a dry run: one line per submission or absent student, then the estimated time. */
@@ -29,33 +30,42 @@ export function showPreview(
   io.out(
     localize(
       io,
-      `${ready} to grade, ${missing} missing, ${refused} refused, ${late} late; nothing was graded`,
+      msg`${ready} to grade, ${missing} missing, ${refused} refused, ${late} late; nothing was graded`,
     ),
   );
   const held = heldRows(submissions);
   if (held.length > 0)
-    io.out(localize(io, `${held.length} will be held until you settle the doubts in their notes`));
+    io.out(localize(io, msg`${held.length} will be held until you settle the doubts in their notes`));
   if (untimed > 0) {
     io.out(
-      localize(io, `${count(untimed, 'run')} to do in Go. To estimate their time, grade one submission.`),
+      localize(
+        io,
+        msg`${pluralize(untimed, 'run')} to do in Go. To estimate their time, grade one submission.`,
+      ),
     );
     if (untimed === runs) return;
   }
   if (isIncomplete === true) {
     io.out(
-      localize(io, `${count(runs - untimed, 'run')} to do. To estimate their time, grade one submission.`),
+      localize(
+        io,
+        msg`${pluralize(runs - untimed, 'run')} to do. To estimate their time, grade one submission.`,
+      ),
     );
     return;
   }
   const [more, time, beside] = [
-    count(runs - untimed, 'run'),
+    pluralize(runs - untimed, 'run'),
     duration(estimatedMs / jobs),
-    count(jobs, 'job'),
+    pluralize(jobs, 'job'),
   ];
   io.out(
     known === 0
-      ? localize(io, `${more} to do: about ${time} with ${beside}`)
-      : localize(io, `${more} to do and ${count(known, 'run')} already stored: about ${time} with ${beside}`),
+      ? localize(io, msg`${more} to do: about ${time} with ${beside}`)
+      : localize(
+          io,
+          msg`${more} to do and ${pluralize(known, 'run')} already stored: about ${time} with ${beside}`,
+        ),
   );
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { messageOf, readLimited } from '@lockstep/files';
 import {
   createMachine,
@@ -50,7 +51,7 @@ function load(file: string, memory: number): Machine {
     const why: string = `${file}: ${messageOf(error)}`;
     if (error instanceof MachineError) throw new UsageError(why);
     if (error instanceof Error && 'code' in error)
-      throw new UsageError(`Can't read ${file} (${String(error.code)}).`);
+      throw new UsageError(msg`Can't read ${file} (${String(error.code)}).`);
     throw error;
   }
 }
@@ -67,7 +68,7 @@ async function answer(
       io.out(exit.text);
       return undefined;
     case 'output':
-      io.out(localize(io, `packet of ${exit.packet.length} bytes: ${exit.packet.toHex()}`));
+      io.out(localize(io, msg`packet of ${exit.packet.length} bytes: ${exit.packet.toHex()}`));
       return undefined;
     case 'clock':
       return { kind: 'clock', microseconds: Date.now() * 1000 };
@@ -79,18 +80,18 @@ async function answer(
     case 'wfi':
       return wake(io, machine, disk);
     case 'halt':
-      io.err(localize(io, `halted with code ${exit.code} after ${count(machine)}`));
+      io.err(localize(io, msg`halted with code ${exit.code} after ${count(machine)}`));
       return exit.code === 0 ? EXIT.ok : EXIT.failed;
     case 'fault':
       io.err(
         localize(
           io,
-          `unhandled exception ${exit.cause} at ${hex(exit.pc)} (${hex(exit.value)}), after ${count(machine)}`,
+          msg`unhandled exception ${exit.cause} at ${hex(exit.pc)} (${hex(exit.value)}), after ${count(machine)}`,
         ),
       );
       return EXIT.failed;
     case 'count':
-      io.err(localize(io, `still running after ${count(machine)}`));
+      io.err(localize(io, msg`still running after ${count(machine)}`));
       return EXIT.unknown;
   }
 }
@@ -104,7 +105,7 @@ async function wake(io: Io, machine: Machine, disk: Uint8Array): Promise<Input |
     await new Promise((resolve) => setTimeout(resolve, Math.ceil(timer.delayUs / 1000)));
     return { kind: 'timer' };
   }
-  io.err(localize(io, `stuck waiting for a packet after ${count(machine)}; there is no network`));
+  io.err(localize(io, msg`stuck waiting for a packet after ${count(machine)}; there is no network`));
   return EXIT.unknown;
 }
 

@@ -7,7 +7,8 @@ import { findLabOrAssignment, usableLabs } from '../../labs/choose.ts';
 import { isLabInGo } from '../../labs/go-course.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { localize, type Io } from '../../terminal/io.ts';
-import { count, formatPoints, renderTable } from '../../terminal/table.ts';
+import { formatPoints, renderTable } from '../../terminal/table.ts';
+import { pluralize } from '@lockstep/sentences';
 import { showOverview, showSteps } from './progress.ts';
 
 /** A narrower column would break most words. */
@@ -96,7 +97,7 @@ function showTests(io: Io, lab: LabInfo): void {
   const tests = lab.parts.flatMap((part) => part.tests);
   const points = tests.reduce((total, test) => total + test.points, 0);
   const below = lab.layers.length === 0 ? '' : `, on ${ownLayersOf(lab).join(', ')}`;
-  const size = `${count(tests.length, 'test')}, ${formatPoints(points)} points`;
+  const size = `${pluralize(tests.length, 'test')}, ${formatPoints(points)} points`;
   const head = `${lab.entry} (contract ${lab.contract}${below}), ${size}`;
   io.out(`${io.colors.bold(lab.id)}  ${localize(io, lab.title)}: ${localize(io, head)}`);
   for (const sentence of lab.course?.summary ?? []) io.out(localize(io, sentence));

@@ -1,4 +1,5 @@
 /* Shows where a learner is. It reads the stored runs, and never runs a test. */
+import { msg } from '@lockstep/sentences';
 import type { Progress } from '@lockstep/handouts/progress';
 import { sum } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -46,7 +47,7 @@ export function showOverview(io: Io, labs: readonly LabInfo[]): void {
   if (works.some((work) => work !== undefined && work.progress === undefined))
     io.out(fitted(io, localize(io, "A ? marks work that hasn't been tested here yet.")));
   const example = labs.find((_, i) => works[i] !== undefined) ?? labs[0];
-  io.out(localize(io, `To see a lab's steps: ${nextCommand(io, `labs ${example?.id}`)}`));
+  io.out(localize(io, msg`To see a lab's steps: ${nextCommand(io, `labs ${example?.id}`)}`));
 }
 
 /** Lists a lab's steps with their ticks and points, and marks the next one. */
@@ -54,28 +55,30 @@ export function showSteps(io: Io, lab: LabInfo): void {
   const work = workOn(lab);
   showStepTable(io, lab, work?.progress);
   showWayOn(io, lab, work);
-  io.out(localize(io, `To list the tests: ${nextCommand(io, `labs ${commandName(lab)} --tests`)}`));
+  io.out(localize(io, msg`To list the tests: ${nextCommand(io, `labs ${commandName(lab)} --tests`)}`));
 }
 
 function showWayOn(io: Io, lab: LabInfo, work: Work | undefined): void {
-  if (work === undefined) return io.out(localize(io, `To begin: ${nextCommand(io, `new ${lab.id}`)}`));
+  if (work === undefined) return io.out(localize(io, msg`To begin: ${nextCommand(io, `new ${lab.id}`)}`));
   const { folder, progress } = work;
   // A path of only dots would read as punctuation.
   const name = /^[./\\]+$/.test(folder) ? basename(resolve(folder)) : folder;
   const test = `test ${commandName(lab)} --impl ${shellWord(folder)}`;
   const resume = nextCommand(io, `${test} --watch --advance`);
   if (progress === undefined) {
-    io.out(fitted(io, localize(io, `${name} hasn't been tested here yet. This command finds your step:`)));
+    io.out(fitted(io, localize(io, msg`${name} hasn't been tested here yet. This command finds your step:`)));
     return io.out(`  ${resume}`);
   }
   const [points, possible] = [formatPoints(progress.points), formatPoints(progress.maxPoints)];
   const [done, all] = [progress.done.steps.length, progress.steps.size];
-  io.out(io.colors.bold(localize(io, `${name}: ${done} of ${all} steps, ${points} of ${possible} points`)));
+  io.out(
+    io.colors.bold(localize(io, msg`${name}: ${done} of ${all} steps, ${points} of ${possible} points`)),
+  );
   if (progress.hasOutdatedPoints)
     io.out(fitted(io, localize(io, 'Some of these points are for tests that passed earlier, but fail now.')));
   if (progress.next === undefined) return io.out(localize(io, `Next: ${nextCommand(io, test)}`));
-  io.out(localize(io, `To read step ${progress.next}: ${readCommand(io, lab, progress.next)}`));
-  io.out(localize(io, `To continue: ${resume}`));
+  io.out(localize(io, msg`To read step ${progress.next}: ${readCommand(io, lab, progress.next)}`));
+  io.out(localize(io, msg`To continue: ${resume}`));
 }
 
 function workOn(lab: LabInfo): Work | undefined {

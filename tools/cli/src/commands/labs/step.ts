@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { workFolder } from '@lockstep/runs';
 import type { Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -31,25 +32,25 @@ export async function readStep(io: Io, labId: string | undefined, options: StepO
   const labs = await usableLabs();
   const lab = findLabToRead(labs, labId ?? (await onlyLab(labs)));
   if (handoutToPrint(io, lab) === undefined)
-    throw new UsageError(`This copy of Lockstep has no handout for ${lab.id}.`);
+    throw new UsageError(msg`This copy of Lockstep has no handout for ${lab.id}.`);
   const { id, step, pieces, next, continues } = chooseStep(io, lab, options.step ?? currentStep(lab));
   const isInGo = lab.course !== undefined && isLabInGo(lab.id, [lab.course]);
   if (isInGo) io.err(localize(io, "The handout's steps are for TypeScript. In Go, use --part or -run."));
   if (options.hint !== undefined) return showHint(io, lab, id, pieces, options.hint);
   const stop = options.stop && findStop(io, stopFolder(lab), step.id);
   if (options.stop && stop === undefined)
-    throw new UsageError(`The short course has no stop at step ${id} of ${lab.id}.`);
+    throw new UsageError(msg`The short course has no stop at step ${id} of ${lab.id}.`);
   printSteps(io, lab, pieces, stop);
   if (!isInGo && pieces.some(({ tests }) => tests.length > 0)) {
     const found = folderOfStep(lab, id, stop !== undefined);
     const folder = shellWord(found);
-    io.out(fitted(io, localize(io, `Write your code in ${filesToEdit(io, lab, pieces, found)}.`)));
+    io.out(fitted(io, localize(io, msg`Write your code in ${filesToEdit(io, lab, pieces, found)}.`)));
     io.out(
-      localize(io, `To test the step: ${nextCommand(io, `test ${lab.id} --impl ${folder} --step ${id}`)}`),
+      localize(io, msg`To test the step: ${nextCommand(io, `test ${lab.id} --impl ${folder} --step ${id}`)}`),
     );
   }
   if (continues && next !== undefined)
-    io.out(localize(io, `To read step ${next.id}: ${readCommand(io, lab, next.id)}`));
+    io.out(localize(io, msg`To read step ${next.id}: ${readCommand(io, lab, next.id)}`));
   return EXIT.ok;
 }
 
@@ -65,10 +66,10 @@ function showHint(io: Io, lab: LabInfo, id: string, pieces: readonly Step[], num
   const hints = pieces.flatMap((piece) => hintsOf(io, lab, piece));
   const hint = hints[number - 1];
   if (hint !== undefined) printHint(io, lab, hint, number);
-  else if (hints.length === 0) io.out(localize(io, `Step ${id} has no hints.`));
-  else throw new UsageError(`The last hint of step ${id} is number ${hints.length}.`);
+  else if (hints.length === 0) io.out(localize(io, msg`Step ${id} has no hints.`));
+  else throw new UsageError(msg`The last hint of step ${id} is number ${hints.length}.`);
   if (number < hints.length)
-    io.out(localize(io, `The next hint: ${readCommand(io, lab, id, `--hint ${number + 1}`)}`));
+    io.out(localize(io, msg`The next hint: ${readCommand(io, lab, id, `--hint ${number + 1}`)}`));
   else offerMistakes(io, lab, id, pieces);
   return EXIT.ok;
 }

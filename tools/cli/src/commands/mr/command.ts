@@ -10,8 +10,8 @@ type Settle = (status: number) => void;
 export function addMr(program: Command, io: Io, settle: Settle): void {
   const mr = program.command('mr').description('Run MapReduce jobs as real processes on this machine.');
   mr.hook('preAction', async () => {
-    const { requireMapReduce: demandJobs } = await import('./require-mapreduce.ts');
-    demandJobs();
+    const { requireMapReduce } = await import('./require-mapreduce.ts');
+    requireMapReduce();
   });
   addRun(mr, io, settle);
   addInput(mr, io, settle);

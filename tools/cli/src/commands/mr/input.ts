@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { generateText, JobRefusedError } from '@lockstep/mr';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
 import type { Io } from '../../terminal/io.ts';
@@ -20,7 +21,7 @@ export async function mrInput(io: Io, folder: string, options: MrInputOptions): 
   } catch (error) {
     if (error instanceof JobRefusedError) throw new UsageError(error.message);
     if (error instanceof Error && 'code' in error)
-      throw new UsageError(`${folder} can't be written: ${error.message}.`);
+      throw new UsageError(msg`${folder} can't be written: ${error.message}.`);
     throw error;
   }
   for (const path of paths) io.out(shortPath(path));

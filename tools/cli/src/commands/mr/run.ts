@@ -8,7 +8,7 @@ import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
-import { count } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { formatBytes } from './bytes.ts';
 import { MrProgress } from './progress.ts';
 
@@ -69,7 +69,7 @@ export async function mrRun(
               progress.line(
                 localize(
                   io,
-                  `resuming in ${options.out}: ${committed} of ${options.reduce} outputs are done`,
+                  msg`resuming in ${options.out}: ${committed} of ${options.reduce} outputs are done`,
                 ),
               );
           },
@@ -106,7 +106,7 @@ function parseSettings(texts: readonly string[]): Record<string, string> {
     texts.map((text) => {
       const [name = '', value] = text.split(/=(.*)/s, 2);
       if (name === '' || value === undefined)
-        throw new UsageError(`--set ${text} must have the form --set name=value.`);
+        throw new UsageError(msg`--set ${text} must have the form --set name=value.`);
       return [name, value];
     }),
   );
@@ -124,12 +124,12 @@ function report(io: Io, outcome: JobOutcome, options: MrRunOptions, ms: number):
   const some = `${outcome.committed} of ${reduce} outputs`;
   switch (outcome.end) {
     case 'finished-before':
-      say(green, 'finished before', `all outputs are already in ${out}; nothing to do`);
+      say(green, 'finished before', msg`all outputs are already in ${out}; nothing to do`);
       break;
     case 'succeeded': {
       const bytes = outcome.progress?.inputBytes.total ?? 0;
       const speed = `${formatBytes(bytes)} in ${(ms / 1000).toFixed(2)} s, ${formatBytes((bytes / ms) * 1000)}/s`;
-      say(green, 'done', `${count(reduce, 'output')} in ${out}; ${speed}`);
+      say(green, 'done', `${pluralize(reduce, 'output')} in ${out}; ${speed}`);
       break;
     }
     case 'failed':
@@ -146,6 +146,8 @@ function report(io: Io, outcome: JobOutcome, options: MrRunOptions, ms: number):
   const backups = (map?.backups ?? 0) + (reducing?.backups ?? 0);
   if (outcome.end === 'succeeded' && again > 0)
     io.out(
-      dim(`  ${localize(io, `tasks executed more than once: ${again}, including backup tasks: ${backups}`)}`),
+      dim(
+        `  ${localize(io, msg`tasks executed more than once: ${again}, including backup tasks: ${backups}`)}`,
+      ),
     );
 }

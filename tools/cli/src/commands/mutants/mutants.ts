@@ -44,7 +44,8 @@ import { suggest } from '../../terminal/nearest.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { shortPath } from '../../terminal/shell.ts';
-import { count, renderTable } from '../../terminal/table.ts';
+import { renderTable } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 
 /** The format version of `lockstep mutants --json`. */
 export const MUTANTS_VERSION = 'lockstep-mutants/1';
@@ -126,7 +127,7 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   const known = new Set(all.map(keyOf));
   const gone = [...(survivors ?? [])].filter((key) => !known.has(key)).length;
   if (gone > 0)
-    io.err(localize(io, `Survivors that the code no longer has, and so weren't tested: ${gone}.`));
+    io.err(localize(io, msg`Survivors that the code no longer has, and so weren't tested: ${gone}.`));
   if (chosen.length === 0)
     throw new UsageError('No mutant matches these options, so there is nothing to test.');
   const layers = await loadLayers(labs, lab, {});
@@ -138,7 +139,7 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   const tests = options.general === true ? generalOf(lab, inParts) : inParts;
   const seeds = Array.from({ length: options.seeds }, (_, i) => localSeed(i));
   const progress = new Progress(io, 'mutants', 'mutants');
-  const size = `${count(chosen.length, 'mutant')} of ${all.length}, ${count(seeds.length, 'seed')} per test`;
+  const size = `${pluralize(chosen.length, 'mutant')} of ${all.length}, ${pluralize(seeds.length, 'seed')} per test`;
   progress.line(`${lab.id} on ${visibleText(impl ?? 'reference')}: ${size}`);
   progress.planned(chosen.length);
   const { found, isInterrupted } = await interruptible(async (signal) => {
@@ -199,7 +200,7 @@ async function huntOrExplain(
   } catch (error) {
     if (!(error instanceof UnusableSuiteError)) throw error;
     if (impl === undefined || error.cause === undefined) throw asInternalError(error.message);
-    throw new UsageError(`Mutants need a solution that passes, but ${visibleText(error.message)}`);
+    throw new UsageError(msg`Mutants need a solution that passes, but ${visibleText(error.message)}`);
   }
 }
 
@@ -220,13 +221,13 @@ function checkNames(sources: ReferenceSources, { file: files, operator: operator
   const unknownFile = files?.find((file) => !sources.files.has(file));
   if (unknownFile !== undefined) {
     throw new UsageError(
-      `The code has no file "${unknownFile}". ${suggest(unknownFile, [...sources.files.keys()])}`,
+      msg`The code has no file "${unknownFile}". ${suggest(unknownFile, [...sources.files.keys()])}`,
     );
   }
   const unknownOperator = operators?.find((name) => !OPERATOR_NAMES.includes(name));
   if (unknownOperator !== undefined) {
     throw new UsageError(
-      `There is no operator "${unknownOperator}". ${suggest(unknownOperator, OPERATOR_NAMES)}`,
+      msg`There is no operator "${unknownOperator}". ${suggest(unknownOperator, OPERATOR_NAMES)}`,
     );
   }
 }
@@ -252,12 +253,12 @@ function readSurvivors(file: string): ReadonlySet<string> {
   try {
     data = readJson(resolve(file), RESULTS_LIMIT);
   } catch (error) {
-    throw new UsageError(`--again: can't read ${file}: ${(error as Error).message}.`);
+    throw new UsageError(msg`--again: can't read ${file}: ${(error as Error).message}.`);
   }
   const parsed = mutantsSchema.safeParse(data);
   if (!parsed.success) {
     throw new UsageError(
-      `--again: ${file} isn't the output of "lockstep mutants --json" (${MUTANTS_VERSION}).`,
+      msg`--again: ${file} isn't the output of "lockstep mutants --json" (${MUTANTS_VERSION}).`,
     );
   }
   const alive = parsed.data.mutants.filter(
@@ -315,17 +316,19 @@ function show(io: Io, outcomes: readonly Outcome[], result: OutcomeClassificatio
     const [where, why] = [`${mutant.file}:${mutant.line}`, `${killer?.test ?? ''}: ${killer?.message ?? ''}`];
     const by = fit(visibleText(why), 80);
     io.out(
-      localize(io, `${io.colors.red(where)} is listed as equivalent in ${list}, but was caught by ${by}`),
+      localize(io, msg`${io.colors.red(where)} is listed as equivalent in ${list}, but was caught by ${by}`),
     );
     io.out(`  ${mutant.before}\n  ${mutant.after}`);
   }
   for (const { file, after } of stale)
-    io.err(localize(io, `${list} lists a mutant that no longer exists: ${file}: ${after}`));
+    io.err(localize(io, msg`${list} lists a mutant that no longer exists: ${file}: ${after}`));
   const counted = outcomes.filter(({ fate }) => fate !== 'unbuilt').length;
   const killed = outcomes.filter(({ fate }) => fate === 'killed').length;
-  const [all, survivors] = [count(counted, 'mutant'), count(explained.length, 'survivor')];
+  const [all, survivors] = [pluralize(counted, 'mutant'), pluralize(explained.length, 'survivor')];
   const living = unexplained.length;
-  io.out(io.colors.bold(localize(io, `${killed} of ${all} killed, ${survivors} explained, ${living} not.`)));
+  io.out(
+    io.colors.bold(localize(io, msg`${killed} of ${all} killed, ${survivors} explained, ${living} not.`)),
+  );
 }
 
 function survivorTable(io: Io, unexplained: readonly Outcome[]): string {

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { writeFolder, writeWhole, type WriteOptions } from '@lockstep/files';
 import { workFolder } from '@lockstep/runs';
 import { IS_CHECKOUT, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
@@ -38,7 +39,8 @@ export async function makeWork(io: Io, labId: string, folder: string | undefined
     io.out(
       localize(
         io,
-        `The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep course --update".`,
+        msg`The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep
+            course --update".`,
       ),
     );
   // npx installs a clone into its cache for every command.
@@ -74,8 +76,8 @@ export async function startAtStep(
   // Adding only the missing files would mix two solutions.
   if (Object.keys(code).some((path) => existsSync(join(target, path))))
     throw new UsageError(
-      `${shortPath(target)} already has code, so nothing was written. ` +
-        `Name a new folder: ${nextCommand(io, `new ${lab.id} FOLDER --step ${step.id}`)}`,
+      msg`${shortPath(target)} already has code, so nothing was written. Name a new folder:
+          ${nextCommand(io, `new ${lab.id} FOLDER --step ${step.id}`)}`,
     );
   showWritten(io, target, writeWork(io, target, lab, code));
   const steps = readSteps(lab);
@@ -87,7 +89,7 @@ export async function startAtStep(
   if (previous !== undefined) {
     const warning = localize(
       io,
-      `This is our solution up to step ${previous.id}. Check your course's rules before you hand it in.`,
+      msg`This is our solution up to step ${previous.id}. Check your course's rules before you hand it in.`,
     );
     io.out(fitted(io, warning));
   }
@@ -104,13 +106,15 @@ function beginStep(io: Io, lab: LabInfo, step: Step, target: string): void {
   const isSingle = step.tests.length > 0 && (stop !== undefined || isOnPath(lab, step, target));
   const tests = isSingle ? `--step ${step.id} --watch` : '--watch --advance';
   const files = filesToEdit(io, lab, [step], target);
-  io.out(fitted(io, localize(io, `Write your code in ${files}. This command tests it whenever you save:`)));
+  io.out(
+    fitted(io, localize(io, msg`Write your code in ${files}. This command tests it whenever you save:`)),
+  );
   io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shellWord(shortPath(target))} ${tests}`)}`);
 }
 
 function refuseFile(target: string): void {
   if (existsSync(target) && !statSync(target).isDirectory())
-    throw new UsageError(`${shortPath(target)} is a file. Choose a folder for your work.`);
+    throw new UsageError(msg`${shortPath(target)} is a file. Choose a folder for your work.`);
 }
 
 /** Creates a folder with a sample of a hidden test. */
@@ -138,7 +142,8 @@ export async function addOwnTest(io: Io, labId: string, folder: string | undefin
   const shown = shellWord(shortPath(target));
   if (!existsSync(join(target, lab.entry)))
     throw new UsageError(
-      `${shortPath(target)} has no ${lab.entry}. Create it first: ${nextCommand(io, `new ${lab.id} ${shown}`)}`,
+      msg`${shortPath(target)} has no ${lab.entry}. Create it first:
+          ${nextCommand(io, `new ${lab.id} ${shown}`)}`,
     );
   const sample = 'tests/first.lockstep.ts';
   const written = addFiles(target, {
@@ -222,9 +227,10 @@ function addFiles(
 
 function showWritten(io: Io, target: string, { added, updated, kept }: FileOutcomes): void {
   if (added.length > 0)
-    io.out(fitted(io, localize(io, `Added to ${shortPath(target)}: ${added.join(', ')}`)));
-  if (updated.length > 0) io.out(localize(io, `Updated for this version of Lockstep: ${updated.join(', ')}`));
-  if (kept.length > 0) io.out(localize(io, `Kept existing files: ${kept.join(', ')}`));
+    io.out(fitted(io, localize(io, msg`Added to ${shortPath(target)}: ${added.join(', ')}`)));
+  if (updated.length > 0)
+    io.out(localize(io, msg`Updated for this version of Lockstep: ${updated.join(', ')}`));
+  if (kept.length > 0) io.out(localize(io, msg`Kept existing files: ${kept.join(', ')}`));
   io.out('');
 }
 
@@ -234,7 +240,7 @@ function showNext(io: Io, lab: LabInfo, target: string): void {
   const hasSteps = readSteps(lab).some((step) => step.tests.length > 0);
   const tests = hasSteps ? '--watch --advance' : `--part ${part} --watch`;
   const command = nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} ${tests}`);
-  if (hasSteps && isStarted(lab, target)) return io.out(localize(io, `To continue: ${command}`));
+  if (hasSteps && isStarted(lab, target)) return io.out(localize(io, msg`To continue: ${command}`));
   const what = lab.firstSteps === undefined ? `write ${join(path, lab.entry)}` : 'follow its first steps';
   const handout = join('labs', lab.id, 'README.md');
   // A course keeps its handouts outside the installed package.

@@ -1,4 +1,5 @@
 /* `replay --field`: lists what happened to one field. */
+import { msg } from '@lockstep/sentences';
 import type { Row } from '@lockstep/test-harness/runner';
 import {
   FieldName,
@@ -67,9 +68,10 @@ function checkNames({ nodes, isKnown, fields }: History, { field = '', node }: H
   checkNode(node, nodes);
   if (isKnown) return;
   const names = fields.toSorted((a, b) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1)).join(', ');
-  if (names === '') throw new UsageError(`This run recorded no fields, so it has no ${field}.`);
-  if (node === undefined) throw new UsageError(`This run has no field ${field}. It recorded these: ${names}`);
-  throw new UsageError(`In this run, ${visibleText(node)} has no field ${field}. It has these: ${names}`);
+  if (names === '') throw new UsageError(msg`This run recorded no fields, so it has no ${field}.`);
+  if (node === undefined)
+    throw new UsageError(msg`This run has no field ${field}. It recorded these: ${names}`);
+  throw new UsageError(msg`In this run, ${visibleText(node)} has no field ${field}. It has these: ${names}`);
 }
 
 function storedHistory({ lines, trace }: Failure, query: HistoryQuery): History {

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { lockstepVersion } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import {
@@ -103,7 +104,7 @@ async function showRecord(
   io.out('');
   io.out(io.colors.yellow(localize(io, "This is the stored record, because its run can't be repeated.")));
   if (trace !== null && trace.events.length < trace.total)
-    io.out(localize(io, `It has ${trace.events.length} of the run's ${trace.total} events.`));
+    io.out(localize(io, msg`It has ${trace.events.length} of the run's ${trace.total} events.`));
   if (other === undefined) return EXIT.unknown;
   const again = replayCommand(io, file, choice.impl, choice.with);
   showOtherRun(io, other, choice.recorded === true ? `${again} --recorded` : again);

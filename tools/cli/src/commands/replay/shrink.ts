@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { hasMark, isSameFile, writeWhole } from '@lockstep/files';
 import { engine, failureContext, toJson, type LoadedImplementation } from '@lockstep/runs';
 import { shrinkFailure } from '@lockstep/runs/failures/shrink-failure';
@@ -62,7 +63,7 @@ export async function shrinkAndShow(
   }
   if (shrunk === undefined) {
     const what = visibleText(failure.verdict.property);
-    io.out(localize(io, `The run no longer violates "${what}", so there is nothing to shrink.`));
+    io.out(localize(io, msg`The run no longer violates "${what}", so there is nothing to shrink.`));
     return EXIT.ok;
   }
   const target = shrunkFileFor(file);
@@ -133,13 +134,13 @@ function progressPrinter(io: Pick<Io, 'err' | 'say'>): (progress: ShrinkProgress
     const now = { runs: progress.runs, atMs: performance.now() };
     if (now.runs - told.runs < PROGRESS_EVERY.runs && now.atMs - told.atMs < PROGRESS_EVERY.ms) return;
     told = now;
-    io.err(localize(io, `shrinking: ${describeProgress(progress)} (Ctrl-C keeps the smallest so far)`));
+    io.err(localize(io, msg`shrinking: ${describeProgress(progress)} (Ctrl-C keeps the smallest so far)`));
   };
 }
 
 /** Describes the sizes before and after shrinking. */
 function describeShrunk(before: ReadingSize, after: ReadingSize, runs: number): string {
-  return `${describeReading(before)} before; ${describeReading(after)} now (${runs} runs).`;
+  return msg`${describeReading(before)} before; ${describeReading(after)} now (${runs} runs).`;
 }
 
 function describeReading(size: ReadingSize): string {

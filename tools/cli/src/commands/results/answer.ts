@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   causeOf,
   findFailingRun,
@@ -86,7 +87,7 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
     isPrivate: true,
   });
   if (needsFile) writeWhole(file, toJson(shown), { isPrivate: true });
-  say(`Send the student: ${[pageOf(file), ...(needsFile ? [file] : [])].map(shortPath).join(', ')}`);
+  say(msg`Send the student: ${[pageOf(file), ...(needsFile ? [file] : [])].map(shortPath).join(', ')}`);
   if (isHidden)
     say(
       "The student doesn't have this hidden test, and can't replay it. The page shows its events, but not its code.",
@@ -96,14 +97,16 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
     io.out(`  ${command}`);
     for (const id of lab.below === undefined ? Object.keys(failure.layers) : []) {
       say(
-        `This run used our ${id}. If your course doesn't include it, the student can't repeat the run, ` +
-          'and has only the page.',
+        msg`This run used our ${id}. If your course doesn't include it, the student can't repeat the run, and
+            has only the page.`,
       );
-      say(`"course --update --reference ${id}" includes it, but gives all students our compiled solution.`);
+      say(
+        msg`"course --update --reference ${id}" includes it, but gives all students our compiled solution.`,
+      );
     }
   }
   const others = all.filter((one) => one !== chosen).map((one) => one.test.id);
-  if (others.length > 0) say(`For another failure, add --test with one of: ${others.join(', ')}`);
+  if (others.length > 0) say(msg`For another failure, add --test with one of: ${others.join(', ')}`);
   return EXIT.ok;
 }
 
@@ -122,7 +125,7 @@ function onlyRow({ results: { submissions } }: Rows, student: string): Submissio
   const row = submissions.length === 1 ? submissions[0] : submissions.find(({ name }) => name === student);
   if (row !== undefined) return row;
   throw new UsageError(
-    `"${student}" could be ${submissions.map(fullName).join(' or ')}. Use the submission's name.`,
+    msg`"${student}" could be ${submissions.map(fullName).join(' or ')}. Use the submission's name.`,
   );
 }
 
@@ -150,8 +153,9 @@ function choose(row: SubmissionResult, all: readonly Failed[], wanted: string | 
   if (chosen !== undefined) return chosen;
   throw new UsageError(
     all.length === 0
-      ? `${fullName(row)} has no failing run. Their page from "results export pages" explains their points.`
-      : `${fullName(row)} has no failing run of ${wanted}. Choose one of: ${all.map(({ test }) => test.id).join(', ')}`,
+      ? msg`${fullName(row)} has no failing run. Their page from "results export pages" explains their points.`
+      : msg`${fullName(row)} has no failing run of ${wanted}. Choose one of:
+          ${all.map(({ test }) => test.id).join(', ')}`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { GradebookChange } from '@lockstep/grader';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { localize, type Io } from '../../terminal/io.ts';
@@ -20,7 +21,7 @@ export function showChanges(io: Io, changes: readonly GradebookChange[]): void {
     ]);
     io.err(renderTable({ ...io, colors: io.errColors }, columns, rows));
   }
-  if (rest > 0) io.err(localize(io, `Students whose points stay the same: ${rest}.`));
+  if (rest > 0) io.err(localize(io, msg`Students whose points stay the same: ${rest}.`));
 }
 
 function isSame({ before, after }: GradebookChange): boolean {

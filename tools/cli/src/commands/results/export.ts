@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   GradingError,
   EXPORT_FORMATS,
@@ -61,7 +62,9 @@ export async function exportCommand(
   } catch (error) {
     if (target?.removeEarlier() === true)
       io.err(
-        visibleText(localize(io, `Removed the earlier export in ${target.path}, so that nobody uploads it.`)),
+        visibleText(
+          localize(io, msg`Removed the earlier export in ${target.path}, so that nobody uploads it.`),
+        ),
       );
     throw error;
   }
@@ -75,7 +78,7 @@ async function write(
 ): Promise<number> {
   if (!isFormat(format)) {
     throw new UsageError(
-      `There is no format ${format}. Choose one of ${Object.keys(EXPORT_FORMATS).join(', ')}.`,
+      msg`There is no format ${format}. Choose one of ${Object.keys(EXPORT_FORMATS).join(', ')}.`,
     );
   }
   const { content, notes, changes, history } = await make(format, { ...options, ...pageLanguageOptions(io) });
@@ -84,9 +87,9 @@ async function write(
   for (const note of notes) io.err(visibleText(localize(io, note)));
   if (target !== undefined) target.write(content);
   else if (typeof content === 'string') io.out(forTerminal(content));
-  else throw new UsageError(`The format ${format} is binary. Choose an output file with --to.`);
+  else throw new UsageError(msg`The format ${format} is binary. Choose an output file with --to.`);
   if (history !== undefined) remember(io, options.from, history);
-  if (options.to !== undefined) io.err(visibleText(localize(io, `The export is in ${options.to}.`)));
+  if (options.to !== undefined) io.err(visibleText(localize(io, msg`The export is in ${options.to}.`)));
   return EXIT.ok;
 }
 
@@ -98,7 +101,7 @@ function remember(io: Io, folder: string, history: NonNullable<ExportedFile['his
     const { message } = error as Error;
     io.err(
       visibleText(
-        localize(io, `Can't record this export, so later ones will leave its points alone: ${message}`),
+        localize(io, msg`Can't record this export, so later ones will leave its points alone: ${message}`),
       ),
     );
   }
@@ -113,9 +116,9 @@ async function refuseUngraded(folder: ResultsFolder): Promise<void> {
   const where = shortPath(folder.path);
   const more = places.length > MAX_NAMES ? ' …' : '';
   refuseDoubts([
-    `These submissions are new or have changed since ${where} was graded:`,
+    msg`These submissions are new or have changed since ${where} was graded:`,
     `  ${places.slice(0, MAX_NAMES).join(', ')}${more}`,
-    `Grade the class into ${where} again. If they are for other work, rename the class's folder instead.`,
+    msg`Grade the class into ${where} again. If they are for other work, rename the class's folder instead.`,
   ]);
 }
 
@@ -143,7 +146,7 @@ async function make(
   const { roster, column, outOf, lab, overwrite, encoding } = options;
   try {
     const unchecked = isAsGraded
-      ? [`Exporting ${shortPath(folder.path)} as it was graded.`]
+      ? [msg`Exporting ${shortPath(folder.path)} as it was graded.`]
       : [...(await refuseOutdated(folder)), ...noteOnStoredGrades(folder)];
     if (!isAsGraded) await refuseUngraded(folder);
     const exported = exportResults(format, {

@@ -10,7 +10,7 @@ import { interruptible } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { shortPath } from '../../terminal/shell.ts';
-import { count } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { keepEarlierReport } from './migrations/oral-report.ts';
 import { OralFolder } from './oral-folder.ts';
 import { findQuestions, type Work } from './questions.ts';
@@ -39,7 +39,7 @@ export function oral(io: Io, { from, student, runs, jobs = defaultJobs() }: Oral
   const aside = keepEarlierReport(join(rows.folder.path, 'oral'));
   const folder = new OralFolder(join(rows.folder.path, 'oral'), pageLanguageOptions(io).speech);
   if (aside !== undefined)
-    io.out(localize(io, `The answers to the earlier sheets are now in ${shortPath(aside)}.`));
+    io.out(localize(io, msg`The answers to the earlier sheets are now in ${shortPath(aside)}.`));
   return interruptible(async (signal) => {
     const task = {
       ...rows,
@@ -68,13 +68,19 @@ export function oral(io: Io, { from, student, runs, jobs = defaultJobs() }: Oral
     await Promise.all(Array.from({ length: jobs }, work));
     const written = submissions.length - without.size;
     io.out('');
-    io.out(localize(io, `Wrote ${count(written, 'sheet')} for the students to ${shortPath(folder.sheets)}.`));
-    if (without.size > 0) io.out(visibleText(localize(io, `No new sheet for: ${[...without].join(', ')}.`)));
+    io.out(
+      localize(
+        io,
+        msg`Wrote ${pluralize(written, 'sheet')} for the students to ${shortPath(folder.sheets)}.`,
+      ),
+    );
+    if (without.size > 0)
+      io.out(visibleText(localize(io, msg`No new sheet for: ${[...without].join(', ')}.`)));
     if (removed.length > 0)
       io.out(
-        visibleText(localize(io, `Removed the earlier sheet and its answers for: ${removed.join(', ')}.`)),
+        visibleText(localize(io, msg`Removed the earlier sheet and its answers for: ${removed.join(', ')}.`)),
       );
-    if (written > 0) io.out(localize(io, `Your copy, with the answers: ${shortPath(folder.report)}`));
+    if (written > 0) io.out(localize(io, msg`Your copy, with the answers: ${shortPath(folder.report)}`));
     if (signal.aborted)
       io.err(localize(io, 'Interrupted. Use --student to write only the remaining sheets.'));
     return signal.aborted ? EXIT.interrupted : EXIT.ok;
@@ -102,8 +108,8 @@ async function questionsOn(task: Task, name: string, result: LabResult): Promise
     if (signal.aborted) return undefined;
     say(
       findings.length > 0
-        ? `${count(findings.length, 'question')} from ${count(runs, 'run')}`
-        : `no questions, because ${count(runs, 'run')} found no line that matters only under a fault`,
+        ? `${pluralize(findings.length, 'question')} from ${pluralize(runs, 'run')}`
+        : msg`no questions, because ${pluralize(runs, 'run')} found no line that matters only under a fault`,
     );
     return findings.map(({ removal: { file, line: from, lastLine: to }, failure, passed, tried }, i) => {
       const path = `failures/${safeFolderName(name)}/${result.lab}-${i + 1}.json`;
@@ -113,7 +119,8 @@ async function questionsOn(task: Task, name: string, result: LabResult): Promise
       return { question: { lab: result.lab, file, text, from, to, ...answer, evidence }, failure, path };
     });
   } catch (error) {
-    if (!signal.aborted) say(`no questions, because of an error: ${(error as Error).message.split('\n')[0]}`);
+    if (!signal.aborted)
+      say(msg`no questions, because of an error: ${(error as Error).message.split('\n')[0]}`);
     return undefined;
   }
 }

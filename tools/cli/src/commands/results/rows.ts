@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   fullName,
   suggestStudents,
@@ -29,11 +30,11 @@ export function readRows(from: string, students: readonly string[] | undefined, 
   if (folder.results === undefined) {
     const inner = folder.isUnreadable ? [] : resultsInside(from);
     if (inner.length > 0)
-      throw new UsageError(`Name one assignment's results with --from: ${inner.join(', ')}.`);
+      throw new UsageError(msg`Name one assignment's results with --from: ${inner.join(', ')}.`);
     throw folder.isUnreadable
-      ? new UsageError(`Can't read results.json in ${from}. Run \`lockstep grade\` to write it again.`)
+      ? new UsageError(msg`Can't read results.json in ${from}. Run \`lockstep grade\` to write it again.`)
       : new UsageError(
-          `There is no results.json in ${from}. Name the --out folder of \`lockstep grade\` with --from.`,
+          msg`There is no results.json in ${from}. Name the --out folder of \`lockstep grade\` with --from.`,
         );
   }
   const all = (isAsGraded ? withStoredGrades(folder.results, folder.path) : undefined) ?? folder.results;
@@ -78,7 +79,7 @@ function rowsOfOne(all: readonly SubmissionResult[], student: string): Submissio
   const rows = byId.length > 0 ? byId : fitting;
   const has = (id: string) => (row: SubmissionResult) => row.students?.some((one) => one.id === id);
   if (rows.length === 1 || rows[0]?.students?.some(({ id }) => rows.every(has(id)))) return rows;
-  throw new UsageError(`"${student}" could be ${rows.map(fullName).join(' or ')}. Use the student's id.`);
+  throw new UsageError(msg`"${student}" could be ${rows.map(fullName).join(' or ')}. Use the student's id.`);
 }
 
 /** The group's own name stands for all members. */
@@ -90,6 +91,6 @@ function membersNamed({ name, members = [] }: SubmissionResult, typed: string): 
     students.map((one) => fullName({ name: one.id, students: [one] })),
   );
   throw new UsageError(
-    `The members of ${name} have their own points. Use one of these ids: ${ids.join(', ')}.`,
+    msg`The members of ${name} have their own points. Use one of these ids: ${ids.join(', ')}.`,
   );
 }

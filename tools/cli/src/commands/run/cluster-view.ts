@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   explainDispute,
   type ClusterEvents,
@@ -43,7 +44,7 @@ export class ClusterView implements ClusterEvents {
   started(id: string, pid: number): void {
     const isNew = !this.#pids.has(id);
     this.#pids.set(id, pid);
-    if (!isNew) this.#say(`${id} is back as process ${pid}`);
+    if (!isNew) this.#say(msg`${id} is back as process ${pid}`);
   }
 
   listening(port: number, id: string): void {
@@ -51,28 +52,28 @@ export class ClusterView implements ClusterEvents {
     this.#doors.add(id);
     const { bold, dim } = this.#io.colors;
     if (this.#doors.size > 1)
-      return this.#line(`${bold(`redis-cli -p ${port}`)} ${localize(this.#io, `connects to ${id}`)}`);
+      return this.#line(`${bold(`redis-cli -p ${port}`)} ${localize(this.#io, msg`connects to ${id}`)}`);
     const isOne = new Set(this.#pids.values()).size === 1;
     const processes = [...this.#pids].map(([id, pid], n) =>
-      n === 0 ? localize(this.#io, `${id} is process ${pid}`) : `${id}${GLUE}${pid}`,
+      n === 0 ? localize(this.#io, msg`${id} is process ${pid}`) : `${id}${GLUE}${pid}`,
     );
     const text = isOne
-      ? localize(this.#io, `${[...this.#pids.keys()].join(', ')} are in this process`)
+      ? localize(this.#io, msg`${[...this.#pids.keys()].join(', ')} are in this process`)
       : processes.join(', ');
     for (const line of linesOf(text, this.#io.columns)) this.#line(line);
-    this.#say(`their disks are in ${this.#data}`);
+    this.#say(msg`their disks are in ${this.#data}`);
     const where = localize(this.#io, `connects to ${this.#host}:${port}`);
     this.#line(`${bold(`redis-cli -p ${port}`)} ${where}  ${dim(localize(this.#io, 'Ctrl-C stops'))}`);
   }
 
   leader(group: string, leader: Leader | undefined): void {
     this.#leaders.set(group, leader);
-    if (leader === undefined) return this.#say(`no leader for ${group}`);
+    if (leader === undefined) return this.#say(msg`no leader for ${group}`);
     const pid = this.#pids.get(leader.id);
     const { id, term } = leader;
-    if (pid === undefined) this.#say(`${id} leads ${group} in term ${term} (on another machine)`);
-    else if (pid === process.pid) this.#say(`${id} leads ${group} in term ${term}`);
-    else this.#say(`${id} leads ${group} in term ${term} (process ${pid})`);
+    if (pid === undefined) this.#say(msg`${id} leads ${group} in term ${term} (on another machine)`);
+    else if (pid === process.pid) this.#say(msg`${id} leads ${group} in term ${term}`);
+    else this.#say(msg`${id} leads ${group} in term ${term} (process ${pid})`);
   }
 
   answered(commands: number, clients: number): void {
@@ -83,11 +84,13 @@ export class ClusterView implements ClusterEvents {
   }
 
   died(id: string, ending: ProcessExit): void {
-    this.#say(`${id} stopped and will be restarted: ${describeProcessExit(ending)}`);
+    this.#say(msg`${id} stopped and will be restarted: ${describeProcessExit(ending)}`);
   }
 
   keptDown(id: string): void {
-    this.#say(`${id} has lost its disk and stays down: on an empty disk, your Dynamo could lose new writes`);
+    this.#say(
+      msg`${id} has lost its disk and stays down: on an empty disk, your Dynamo could lose new writes`,
+    );
     this.#say('to run all servers again, put that disk back and restart, or choose a new folder with --data');
   }
 
@@ -102,13 +105,13 @@ export class ClusterView implements ClusterEvents {
   group({ name, servers }: ReplicaGroup, isRunning: boolean): void {
     this.#leaders.delete(name);
     const processes = servers.map((id) => `${id} ${this.#pids.get(id)}`).join(', ');
-    if (isRunning) this.#say(`${name} is joining, with the processes ${processes}`);
-    else this.#say(`${name} has left; the folders of ${servers.join(', ')} are no longer needed`);
+    if (isRunning) this.#say(msg`${name} is joining, with the processes ${processes}`);
+    else this.#say(msg`${name} has left; the folders of ${servers.join(', ')} are no longer needed`);
   }
 
   shard({ shard, from, to, hasArrived }: ShardMove): void {
-    if (hasArrived) this.#say(`shard ${shard} has arrived in group ${to}`);
-    else this.#say(`shard ${shard} is moving from group ${from} to group ${to}`);
+    if (hasArrived) this.#say(msg`shard ${shard} has arrived in group ${to}`);
+    else this.#say(msg`shard ${shard} is moving from group ${from} to group ${to}`);
   }
 
   end(): void {
@@ -131,7 +134,7 @@ export class ClusterView implements ClusterEvents {
     const leaders = [...this.#leaders.values()].map((leader) =>
       localize(
         this.#io,
-        leader === undefined ? 'no leader' : (`${leader.id} in term ${leader.term}` as const),
+        leader === undefined ? 'no leader' : (msg`${leader.id} in term ${leader.term}` as const),
       ),
     );
     this.#clear();
@@ -154,46 +157,48 @@ function describeRecovery(io: Io, id: string, recovery: Recovery): string {
     case 'damaged':
       return localize(
         io,
-        `${id} has a damaged disk, and needs a running majority to replace it: ${recovery.reason}`,
+        msg`${id} has a damaged disk, and needs a running majority to replace it: ${recovery.reason}`,
       );
     case 'set-aside':
-      return localize(io, `${id} has moved its damaged disk to ${shortPath(recovery.path)}`);
+      return localize(io, msg`${id} has moved its damaged disk to ${shortPath(recovery.path)}`);
     case 'lost':
-      return localize(io, `${id} has lost its disk; it will rejoin with an empty one after an election`);
+      return localize(io, msg`${id} has lost its disk; it will rejoin with an empty one after an election`);
     case 'answer':
       return localize(
         io,
-        `${id} is waiting for ${servers} to be up, with the same secret and restored backup, if any`,
+        msg`${id} is waiting for ${servers} to be up, with the same secret and restored backup, if any`,
       );
     case 'upgrade':
-      return localize(io, `${id} refuses ${servers} until you upgrade Lockstep there`);
+      return localize(io, msg`${id} refuses ${servers} until you upgrade Lockstep there`);
     case 'forked':
       return localize(
         io,
-        `${id} goes on without ${servers}, from another cluster or clone: move those folders away, and restart`,
+        msg`${id} goes on without ${servers}, from another cluster or clone: move those folders away, and
+            restart`,
       );
     case 'paused':
       return recovery.awaited.length === 0
         ? localize(io, explainDispute(id, recovery))
         : localize(
             io,
-            `${id} is waiting for ${recovery.awaited.join(', ')}, to tell which folder is an old copy or a clone`,
+            msg`${id} is waiting for ${recovery.awaited.join(', ')}, to tell which folder is an old copy or a
+                clone`,
           );
     case 'resumed':
-      return localize(io, `${id} fits the other servers again, and continues`);
+      return localize(io, msg`${id} fits the other servers again, and continues`);
     case 'majority':
       return [
         localize(
           io,
-          `${servers} have no data, so ${id} can't rejoin: restore a backup into new folders on all nodes`,
+          msg`${servers} have no data, so ${id} can't rejoin: restore a backup into new folders on all nodes`,
         ),
         localize(io, 'if the cluster has never served, stop all nodes and remove all their folders instead'),
       ].join('\n');
     case 'agreement':
-      return localize(io, `${id} is waiting for the others to accept its new disk`);
+      return localize(io, msg`${id} is waiting for the others to accept its new disk`);
     case 'election':
-      return localize(io, `${id} is waiting for the others to elect a leader and commit an entry`);
+      return localize(io, msg`${id} is waiting for the others to elect a leader and commit an entry`);
     case 'rejoined':
-      return localize(io, `${id} has rejoined, and gets the data from the leader`);
+      return localize(io, msg`${id} has rejoined, and gets the data from the leader`);
   }
 }

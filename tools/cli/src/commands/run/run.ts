@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { ClusterRefused, isNewFolder, CodeMismatchError, runCluster } from '@lockstep/cluster';
 import type { Machines, RunClusterOptions } from '@lockstep/cluster';
 import { describeProcessExit } from '@lockstep/mr';
@@ -43,10 +44,10 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
   const system = Object.hasOwn(SYSTEMS, id) ? SYSTEMS[id] : undefined;
   if (system === undefined)
     throw new UsageError(
-      `${lab.title} can't run as a cluster: choose one of ${Object.keys(SYSTEMS).join(', ')}.`,
+      msg`${lab.title} can't run as a cluster: choose one of ${Object.keys(SYSTEMS).join(', ')}.`,
     );
   if (system !== 'shardkv' && options.groups !== undefined)
-    throw new UsageError(`--groups applies only to shardkv: ${id} has a single group.`);
+    throw new UsageError(msg`--groups applies only to shardkv: ${id} has a single group.`);
   if (system === 'dynamo' && options.maxSize !== undefined)
     throw new UsageError("--max-size doesn't apply to dynamo, which takes no snapshots.");
   const [code] = await chooseCode(labs, lab.id, options, { code: 'ours' });
@@ -68,23 +69,27 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
   };
   io.out(describeCode(io, cluster.code));
   if (await isNewFolder(data))
-    io.out(localize(io, `${shortPath(data)} is a new folder, so it has no data from earlier runs`));
+    io.out(localize(io, msg`${shortPath(data)} is a new folder, so it has no data from earlier runs`));
   const view = new ClusterView(io, shortPath(data), options.host);
   try {
     const outcome = await interruptible((signal) => runCluster({ ...cluster, signal, events: view }));
     view.end();
     if (outcome.end === 'failed') {
-      io.err(`run: ${localize(io, `${outcome.id} keeps crashing: ${describeProcessExit(outcome.ending)}`)}`);
+      io.err(
+        `run: ${localize(io, msg`${outcome.id} keeps crashing: ${describeProcessExit(outcome.ending)}`)}`,
+      );
       if (view.damaged.has(outcome.id))
         io.err(localize(io, 'If no majority has intact disks, restore a backup into a new folder.'));
       return EXIT.failed;
     }
-    io.out(localize(io, `stopped; run the same command to continue with the data in ${shortPath(data)}`));
+    io.out(localize(io, msg`stopped; run the same command to continue with the data in ${shortPath(data)}`));
     return EXIT.ok;
   } catch (error) {
     if (error instanceof CodeMismatchError) {
       const command = runCommand(io, { system, code: error.code }, flagsOf({ ...options, data }));
-      throw new UsageError(`${error.message} ${localize(io, `To continue with its data, run ${command}`)}`);
+      throw new UsageError(
+        `${error.message} ${localize(io, msg`To continue with its data, run ${command}`)}`,
+      );
     }
     if (error instanceof ClusterRefused) throw new UsageError(error.message);
     throw error;

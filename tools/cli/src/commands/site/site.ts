@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { checkOutput, checkOutputFolder, isTemporaryName, writeWhole } from '@lockstep/files';
 import { engine } from '@lockstep/runs';
 import { ASSETS, GENERATOR, isAsset, serveSite } from '@lockstep/site';
@@ -46,20 +47,23 @@ export async function site(
   if (out !== undefined) {
     write(resolve(out), files);
     io.out(
-      localize(io, `Wrote the site to ${shortPath(resolve(out))}. Any web server can host it, at any path.`),
+      localize(
+        io,
+        msg`Wrote the site to ${shortPath(resolve(out))}. Any web server can host it, at any path.`,
+      ),
     );
     if (!isCourse) io.out(localize(io, hasSolutions ? 'It contains our solutions.' : WITHOUT_SOLUTIONS));
     return EXIT.ok;
   }
   const server = await serveSite(files, port).catch((error: NodeJS.ErrnoException) => {
     throw new UsageError(
-      `Can't use port ${port} (${error.code}). If the site is already running, open it there. You can ` +
-        "choose another --port, but your saved work won't be available on it.",
+      msg`Can't use port ${port} (${error.code}). If the site is already running, open it there. You can
+          choose another --port, but your saved work won't be available on it.`,
     );
   });
   const url = `http://127.0.0.1:${port}/`;
   const stopped = interruptible((signal) => once(signal, 'abort'));
-  io.out(localize(io, `The course is at ${url} until you press Ctrl-C.`));
+  io.out(localize(io, msg`The course is at ${url} until you press Ctrl-C.`));
   await openInBrowser(io.page === undefined ? url : `${url}?lang=${io.page.tag}`);
   await stopped;
   server.closeAllConnections();
@@ -74,7 +78,8 @@ async function nameEditedStarters(io: Io, ids: readonly string[]): Promise<void>
     io.err(
       localize(
         io,
-        `The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep course --update".`,
+        msg`The starter leaves out the changes in work/${lab.id}. A teacher can add them with "lockstep
+            course --update".`,
       ),
     );
   }
@@ -100,6 +105,6 @@ function write(folder: string, files: ReadonlyMap<string, string>): void {
         rmSync(join(folder, ASSETS, name));
     rmSync(join(folder, UNFINISHED), { force: true });
   } catch (error) {
-    throw new UsageError(`${shortPath(folder)} cannot be written: ${(error as Error).message}`);
+    throw new UsageError(msg`${shortPath(folder)} cannot be written: ${(error as Error).message}`);
   }
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { readLock } from '../../grading/lock-file.ts';
@@ -22,10 +23,10 @@ export function refuseInTerm(out: string): void {
   const step =
     course === undefined
       ? 'create a course with "lockstep course", and run "npm install" and "npx lockstep site --out public" there'
-      : `run "npm install" and "npx lockstep site --out public" in the course's folder, ${shortPath(course)}`;
+      : msg`run "npm install" and "npx lockstep site --out public" in the course's folder, ${shortPath(course)}`;
   throw new UsageError(
-    `This site wouldn't have your course's labs, points and dates. To build your students' site, ${step}. For ` +
-      'the stock site with our solutions, add --with-solutions.',
+    msg`This site wouldn't have your course's labs, points and dates. To build your students' site, ${step}.
+        For the stock site with our solutions, add --with-solutions.`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { diffOf } from '@lockstep/handouts/worked-solution';
 import { onlyLab } from '../../code/choose-code.ts';
 import { findLabToRead, usableLabs } from '../../labs/choose.ts';
@@ -31,14 +32,14 @@ export async function showSolution(
   const title = pieces.map((piece) => piece.title).join('; ');
   const tell = (message: string): void => io.err(fitted(io, message));
   if (options.yes !== true) {
-    tell(localize(io, `This shows our solution to step ${id}, "${title}", and you can't unsee it.`));
+    tell(localize(io, msg`This shows our solution to step ${id}, "${title}", and you can't unsee it.`));
     tell(
       localize(
         io,
         "You'll learn more if you try the hints first. If you take this course for a grade, check its rules.",
       ),
     );
-    tell(localize(io, `To see it anyway: ${nextCommand(io, `solution ${lab.id} --step ${id} --yes`)}`));
+    tell(localize(io, msg`To see it anyway: ${nextCommand(io, `solution ${lab.id} --step ${id} --yes`)}`));
     return EXIT.ok;
   }
   for (const block of pieces.flatMap((piece) => designBlocks({ ...io, colors: io.errColors }, lab, piece)))
@@ -51,7 +52,7 @@ export async function showSolution(
     tell(
       localize(
         io,
-        `To continue from our code, in a new folder: ${nextCommand(io, `new ${lab.id} --step ${next.id}`)}`,
+        msg`To continue from our code, in a new folder: ${nextCommand(io, `new ${lab.id} --step ${next.id}`)}`,
       ),
     );
   return EXIT.ok;

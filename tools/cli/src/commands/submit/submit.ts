@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { checkOutput, hasMark } from '@lockstep/files';
 import { otherVersions } from '@lockstep/grader/read/download/other-versions';
 import { engine, locateEntry, otherLanguage, testsOf, workFolder } from '@lockstep/runs';
@@ -88,10 +89,10 @@ export async function submit(
     return EXIT.ok;
   } catch (error) {
     if (!(error instanceof BrokenWork)) throw error;
-    const refusal = `The grader would refuse ${shortPath(path)}: ${error.message}`;
+    const refusal = msg`The grader would refuse ${shortPath(path)}: ${error.message}`;
     io.out(`${io.colors.red('✗')} ${localize(io, refusal)}`);
     if (existsSync(target))
-      io.out(localize(io, `${shortPath(target)} still has an earlier version of your code.`));
+      io.out(localize(io, msg`${shortPath(target)} still has an earlier version of your code.`));
     return EXIT.failed;
   }
 }
@@ -112,7 +113,7 @@ async function packGo(lab: LabInfo, path: string): Promise<Packed | undefined> {
   const language = await otherLanguage();
   const isBegun = language.hasBegun(lab, other.sources);
   const others = language.filesToHandIn?.(other.sources) ?? new Map<string, Uint8Array>();
-  const doubts = isBegun ? [] : [`${shortPath(path)} has only the starter code of ${lab.id}.`];
+  const doubts = isBegun ? [] : [msg`${shortPath(path)} has only the starter code of ${lab.id}.`];
   return {
     files: other.sources.files,
     others,
@@ -142,7 +143,7 @@ async function packTypeScript(places: readonly (readonly [LabInfo, string])[]): 
     ),
     doubts: all.flatMap(({ one, place, sources, versions }) =>
       isStarter(one, (name) => sources.files.get(name))
-        ? [`${shortPath(place)} has only the starter code of ${one.id}.`]
+        ? [msg`${shortPath(place)} has only the starter code of ${one.id}.`]
         : versions,
     ),
   };
@@ -168,7 +169,9 @@ async function build(
   if (!built.ok)
     throw Object.assign(new BrokenWork(''), { message: withPaths(built.message, [join(path, folder)]) });
   const others =
-    doubt === undefined ? [] : [`${shortPath(path)} has other versions of ${lab.entry}, which don't count.`];
+    doubt === undefined
+      ? []
+      : [msg`${shortPath(path)} has other versions of ${lab.entry}, which don't count.`];
   return { sources, bundle: built.bundle, versions: others };
 }
 
@@ -179,13 +182,13 @@ function showPacked(io: Io, lab: LabInfo, packed: Packed, command: string, targe
   if (doubts.length === 0 && outdatedInstallation() === undefined)
     for (const entry of entries)
       io.out(
-        `${io.colors.green('✓')} ${localize(io, `The grader will accept ${entry} and the files it imports.`)}`,
+        `${io.colors.green('✓')} ${localize(io, msg`The grader will accept ${entry} and the files it imports.`)}`,
       );
-  io.out(localize(io, `Hand in ${shortPath(target)}: ${listed}`));
+  io.out(localize(io, msg`Hand in ${shortPath(target)}: ${listed}`));
   // Only a course's terms say what the grader runs the lab on.
   for (const id of entries.length === 1 && lab.course === undefined ? lab.layers : [])
-    io.out(localize(io, `If your teacher grades this lab on your own ${id}, add --with ${id}=FOLDER`));
-  io.out(localize(io, `This didn't run any tests. To see your points, run "${command}".`));
+    io.out(localize(io, msg`If your teacher grades this lab on your own ${id}, add --with ${id}=FOLDER`));
+  io.out(localize(io, msg`This didn't run any tests. To see your points, run "${command}".`));
 }
 
 /**
@@ -206,11 +209,13 @@ async function showFailures(
   const warn = (text: string): void =>
     io.out(io.colors.yellow(`! ${wrap(visibleText(text), io.columns - 2).join('\n  ')}`));
   const failed = [...new Set(failuresOfCode(solution).map(({ test }) => test))].sort();
-  if (failed.length > 0) warn(localize(io, `This version of your code has failed: ${failed.join(', ')}`));
+  if (failed.length > 0) warn(localize(io, msg`This version of your code has failed: ${failed.join(', ')}`));
   const graded = [...testsOf(lab), ...(lab.searched ?? [])];
   const open = knownFailures(solution).find(
     ({ test, isSettled }) => !isSettled && !failed.includes(test) && graded.some(({ id }) => id === test),
   );
   if (open !== undefined)
-    warn(localize(io, `${open.test} failed with seed ${open.seed} before, and no fix has been confirmed.`));
+    warn(
+      localize(io, msg`${open.test} failed with seed ${open.seed} before, and no fix has been confirmed.`),
+    );
 }

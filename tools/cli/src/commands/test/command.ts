@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { ChildKeeper, LabInfo } from '@lockstep/test-harness/runner';
 import { Option, type Command } from 'commander';
 import { UsageError } from '../../terminal/exit.ts';
@@ -170,7 +171,7 @@ async function run(io: Io, given: readonly string[], asked: TestRequest): Promis
   const forOne = FOR_ONE.find((name) => options[name] !== undefined && options[name] !== false);
   const start = (ids: readonly string[], areSeveral: boolean): Promise<ChildKeeper[]> => {
     if (areSeveral && forOne !== undefined)
-      throw new UsageError(`--${forOne} works with only one lab at a time.`);
+      throw new UsageError(msg`--${forOne} works with only one lab at a time.`);
     if (isSearchOnly(options)) return Promise.resolve([]);
     // Reusing children between changes, labs or a step's runs keeps their code optimized.
     const isKept = options.watch || areSeveral || options.step !== undefined;
@@ -191,8 +192,8 @@ async function run(io: Io, given: readonly string[], asked: TestRequest): Promis
     const chosen = await chooseCode(labs, names, options, { code, tests: choiceOf(options) });
     await checkReports(chosen[0].options);
     const [[{ isFound = false }], ids] = [chosen, chosen.map(({ lab }) => lab.id)];
-    if (isResumed) io.err(localize(io, `Continuing with the lab ${chosen[0].lab.id}.`));
-    if (isFound) io.err(localize(io, `Found work on these labs: ${ids.join(', ')}`));
+    if (isResumed) io.err(localize(io, msg`Continuing with the lab ${chosen[0].lab.id}.`));
+    if (isFound) io.err(localize(io, msg`Found work on these labs: ${ids.join(', ')}`));
     const areSeveral = Math.max(given.length, ids.length) > 1 || (isFound && forOne === undefined);
     early ??= start(ids, areSeveral);
     if ((options.step ?? options.advance) !== undefined)

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { existsSync } from 'node:fs';
 import { basename, join, relative, resolve, sep } from 'node:path';
 import { projectFolders } from '../../system/project-folders.ts';
@@ -31,7 +32,7 @@ export function withGoFlags(args: readonly string[]): string[] {
     const [, lacking] = UNSUPPORTED.exec(word) ?? [];
     if (lacking !== undefined)
       throw new UsageError(
-        `Lockstep has no -${lacking}. Of Go's flags, it takes -run, -count, -race, -failfast and -v.`,
+        msg`Lockstep has no -${lacking}. Of Go's flags, it takes -run, -count, -race, -failfast and -v.`,
       );
     if (WITH_VALUE.has(name)) {
       const [option, given = rest.shift()] = [WITH_VALUE.get(name), value];

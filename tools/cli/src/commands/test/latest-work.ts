@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { findOwnWork, placeAmong } from '../../code/own-work.ts';
 import { storedRuns } from '../../code/progress.ts';
@@ -14,8 +15,8 @@ export function labToResume(labs: readonly LabInfo[]): string {
   });
   const [latest, other] = begun.toSorted((a, b) => b.at - a.at);
   if (latest === undefined)
-    throw new UsageError(`There is no work here to continue. Start a lab with "${ownCommand()} new kv".`);
+    throw new UsageError(msg`There is no work here to continue. Start a lab with "${ownCommand()} new kv".`);
   if (latest.at === other?.at)
-    throw new UsageError(`Name one of these labs: ${begun.map(({ id }) => id).join(', ')}.`);
+    throw new UsageError(msg`Name one of these labs: ${begun.map(({ id }) => id).join(', ')}.`);
   return latest.id;
 }

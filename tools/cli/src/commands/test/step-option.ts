@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { ChosenCode } from '../../code/choose-code.ts';
 import { chooseStep } from '../../labs/choose-step.ts';
 import { UsageError } from '../../terminal/exit.ts';
@@ -10,6 +11,6 @@ export function withSteps(io: Io, { lab, options }: ChosenCode<TestRequest>): Ch
   if (options.step === undefined) return { lab, options: { ...options, refusal } };
   const { id, pieces } = chooseStep(io, lab, options.step);
   const tests = pieces.flatMap((step) => step.tests);
-  if (tests.length === 0) throw new UsageError(`Step ${id} has no tests of its own.`);
+  if (tests.length === 0) throw new UsageError(msg`Step ${id} has no tests of its own.`);
   return { lab, options: { ...options, step: id, test: tests.join(), refusal } };
 }

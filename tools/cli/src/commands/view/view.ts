@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { checkOutput, writeWhole } from '@lockstep/files';
 import { runId } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
@@ -125,7 +126,7 @@ async function write(io: Io, file: string, shown: RunView, out: string | undefin
   const page = await renderRunPage(shown);
   if (out !== undefined) writeOutput(out, page);
   const path = out === undefined ? writeBeside(beside, page) : resolve(out);
-  io.out(localize(io, `Wrote the page to ${shortPath(path)}`));
+  io.out(localize(io, msg`Wrote the page to ${shortPath(path)}`));
   if (out === undefined && !(await openInBrowser(path)))
     io.out(localize(io, "Couldn't start a browser. Open the page yourself."));
   return EXIT.ok;
@@ -175,7 +176,7 @@ async function serve(
       return { file: changed.file, command: commandFor(io, 'replay', changed.file, { recorded: true }) };
     },
   });
-  io.out(localize(io, `Serving the page on this machine until Ctrl-C: ${url}`));
+  io.out(localize(io, msg`Serving the page on this machine until Ctrl-C: ${url}`));
   await openInBrowser(url);
   await new Promise<void>((end) => signal.addEventListener('abort', () => end(), { once: true }));
   server.closeAllConnections();

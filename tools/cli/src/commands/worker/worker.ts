@@ -7,7 +7,7 @@ import { interruptible } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { withPassword, type QueueOptions } from '../../terminal/queue-options.ts';
-import { count } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 
 /** The options of `lockstep worker`. */
 export interface WorkerOptions extends QueueOptions {
@@ -34,10 +34,11 @@ export async function worker(io: Io, options: WorkerOptions): Promise<number> {
         onNote: say,
         onReady: () =>
           say(
-            `waiting for work, up to ${count(jobs, 'job')} at a time; Ctrl-C returns unfinished jobs to the queue`,
+            msg`waiting for work, up to ${pluralize(jobs, 'job')} at a time; Ctrl-C returns unfinished jobs
+                to the queue`,
           ),
         onDone: (runs, wallMs) =>
-          io.err(localize(io, `${count(runs, 'run')} in ${(wallMs / 1000).toFixed(1)} s`)),
+          io.err(localize(io, `${pluralize(runs, 'run')} in ${(wallMs / 1000).toFixed(1)} s`)),
       }),
     ),
   );

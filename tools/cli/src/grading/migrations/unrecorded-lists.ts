@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { Grading, Results } from '@lockstep/grader';
 
 /** Up to 1.7.0, rows had no digests of their lists. So an export can't tell whether those have changed. */
@@ -5,6 +6,6 @@ export function noteOnUnrecordedLists(where: string, results: Results, now: Grad
   const hasLists = now.roster.length + now.overrides.length > 0;
   if (!hasLists || results.submissions.every(({ lists }) => lists !== undefined)) return [];
   return [
-    `${where} doesn't record its overrides and extensions. If you have changed any since, grade again.`,
+    msg`${where} doesn't record its overrides and extensions. If you have changed any since, grade again.`,
   ];
 }

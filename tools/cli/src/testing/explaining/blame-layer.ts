@@ -1,4 +1,5 @@
 /* A pass on another layer proves nothing, because that layer changes all the timing. So we examine the layer itself. */
+import { msg } from '@lockstep/sentences';
 import { writeWhole } from '@lockstep/files';
 import { engine, jobBase, recordFailures, runMany, testsOf, type LoadedImplementation } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
@@ -34,7 +35,7 @@ export async function blameLayer(
       show(
         localize(
           io,
-          `The bug is in a lower layer: your ${lab.id} broke its contract in this run. Test it on its own:`,
+          msg`The bug is in a lower layer: your ${lab.id} broke its contract in this run. Test it on its own:`,
         ),
         nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} --minutes ${SEARCH_MINUTES}`),
       );
@@ -57,7 +58,8 @@ export async function blameLayer(
       show(
         localize(
           io,
-          `The bug may be in a lower layer: your ${lab.id} fails its own test ${own.test}. To see that failure:`,
+          msg`The bug may be in a lower layer: your ${lab.id} fails its own test ${own.test}. To see that
+              failure:`,
         ),
         replayCommand(io, shortPath(own.file), path),
       );

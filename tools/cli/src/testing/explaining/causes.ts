@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { describeFailure, textShape, wrap } from '@lockstep/test-harness/trace';
 import { replayCommand } from '../../failures/failure-view.ts';
 import type { WrittenFailure } from '../../failures/write-failures.ts';
@@ -53,7 +54,7 @@ function groupByCause(failures: readonly WrittenFailure[]): Cause[] {
 function titleOf(io: Io, { first: { failure }, others }: Cause): string {
   const { name } = describeFailure(failure, (text) => localize(io, text));
   const { id } = failure.test;
-  return `${name}  ${others === 0 ? `(${id})` : localize(io, `(${id} and ${others} more)`)}`;
+  return `${name}  ${others === 0 ? `(${id})` : localize(io, msg`(${id} and ${others} more)`)}`;
 }
 
 function detailsOf(io: Io, { failure, file }: WrittenFailure): string[] {

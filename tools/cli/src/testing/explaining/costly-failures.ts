@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { deductionsInCourse, failedAspect, triggersCeiling } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/trace';
@@ -44,8 +45,7 @@ export function showCostlyFailures(io: Io, suite: SuiteRun, rows: readonly Row[]
     return own.length < seeds && own.some((row) => isCostlyFailure(suite, row)) ? id : [];
   });
   if (skipped.length === 0) return;
-  const text =
-    `A failing run took long, so we skipped the other seeds of ${skipped.join(', ')}. ` +
-    `To run them, add --seeds ${seeds}.`;
+  const text = msg`A failing run took long, so we skipped the other seeds of ${skipped.join(', ')}. To run them, add
+        --seeds ${seeds}.`;
   io.out(`\n${wrap(localize(io, text), io.columns).join('\n')}`);
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { localSeed, jobBase, type LoadedImplementation, type RunRequest } from '@lockstep/runs';
 import type { ChildKeeper, CoursePackage, LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
@@ -121,10 +122,10 @@ export async function prepareSuite(
   };
   const tests = chooseTests(loaded.lab, choice);
   if (tests.length === 0)
-    throw new UsageError(`None of the tests of ${lab.id} that you have applies to this code.`);
+    throw new UsageError(msg`None of the tests of ${lab.id} that you have applies to this code.`);
   const added = loaded.suites.length === 0 ? undefined : testIds(implementation.lab);
   if (added?.every((id) => testIds(lab).includes(id)) === true && loaded.lab.dialect === undefined)
-    throw new UsageError(`There is no test in ${options.suite?.join(', ')}.`);
+    throw new UsageError(msg`There is no test in ${options.suite?.join(', ')}.`);
   const { range } = options;
   const seeds = options.seed === undefined ? seedsOf(range) : [options.seed];
   // Stopping at a later step's test would hide the step that the student is working on.

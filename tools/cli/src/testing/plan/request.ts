@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { UsageError } from '../../terminal/exit.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
@@ -24,13 +25,13 @@ export function requestOf(
   const other = FOR_FIXED_SEEDS.find(isTyped);
   if (isSearchOnly(flags) && other !== undefined)
     throw new UsageError(
-      `--minutes picks its own seeds and gives no points, so you can't combine it with --${other}.`,
+      msg`--minutes picks its own seeds and gives no points, so you can't combine it with --${other}.`,
     );
   if (flags.failOnRace === true && flags.race === false)
     throw new UsageError("You can't combine --fail-on-race with --no-race.");
   const choice = (['part', 'test', 'run'] as const).find((name) => flags[name] !== undefined);
   if (flags.advance === true && choice !== undefined)
-    throw new UsageError(`--advance chooses the tests, so you can't combine it with --${choice}.`);
+    throw new UsageError(msg`--advance chooses the tests, so you can't combine it with --${choice}.`);
   const { jobs = defaultJobs(), bail = false, watch = false, seeds, firstSeed } = flags;
   const namesSeeds = ![seeds, firstSeed].includes(RANDOM) && ['seed', 'seeds', 'firstSeed'].some(isTyped);
   const announce = (sentence: string): void => io.err(localize(io, sentence));

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { randomInt } from 'node:crypto';
 import { UsageError } from '../../terminal/exit.ts';
 import { DEFAULT_SEEDS, RANDOM } from '../../terminal/seed-option.ts';
@@ -23,7 +24,7 @@ const [MIN_DRAWN, MAX_DRAWN] = [100_000, 9_000_000];
 export function chooseSeeds({ seeds, firstSeed }: SeedOptions): SeedRange {
   if (seeds === RANDOM && firstSeed !== RANDOM && firstSeed !== 1)
     throw new UsageError(
-      `--seeds random also picks the first seed. Did you mean --seeds 5 --first-seed ${firstSeed}?`,
+      msg`--seeds random also picks the first seed. Did you mean --seeds 5 --first-seed ${firstSeed}?`,
     );
   const isDrawn = seeds === RANDOM || firstSeed === RANDOM;
   const count = seeds === RANDOM ? DEFAULT_SEEDS : seeds;

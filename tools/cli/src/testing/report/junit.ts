@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { describeRaceCheck, isMapRace } from '@lockstep/runs';
 import { junitXml, type JUnitCase } from '@lockstep/test-harness/text';
 import type { SuiteReport, TestReport } from './suite-report.ts';
@@ -82,7 +83,7 @@ function casesOf(test: TestReport): JUnitCase[] {
       const { kind, property, message, stack = '' } = verdict;
       return { attributes, outcome: ['failure', { type: `${kind}: ${property}`, message }, stack] };
     }
-    const message = `void: never reached ${test.missing.join(', ')}`;
+    const message = msg`void: never reached ${test.missing.join(', ')}`;
     return isVoid ? { attributes, outcome: ['skipped', { message }] } : { attributes };
   });
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { describeFailure, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { localize, type Io } from '../../terminal/io.ts';
 import type { TestReport } from './suite-report.ts';
@@ -7,7 +8,7 @@ import { keepsAllPoints, notesOnPoints } from './suite-table.ts';
 export function showStepSummary(io: Io, failure: Failure, results: readonly TestReport[]): void {
   const nameOf = ({ id, status, passed, runs }: TestReport): string => {
     if (status === 'void') return localize(io, `${id} (void)`);
-    return passed === 0 ? id : localize(io, `${id} (passes ${passed} of ${runs.length} seeds)`);
+    return passed === 0 ? id : localize(io, msg`${id} (passes ${passed} of ${runs.length} seeds)`);
   };
   const open = results.filter(({ status }) => status === 'fail' || status === 'void');
   const shown = open.find(({ id }) => id === failure.test.id);
@@ -16,7 +17,7 @@ export function showStepSummary(io: Io, failure: Failure, results: readonly Test
   for (const line of wrap(`${shown ? nameOf(shown) : failure.test.id}: ${summary}`, io.columns))
     io.out(io.colors.red(line));
   if (others.length > 0)
-    io.out(wrap(localize(io, `Not passed either: ${others.join(', ')}`), io.columns).join('\n'));
+    io.out(wrap(localize(io, msg`Not passed either: ${others.join(', ')}`), io.columns).join('\n'));
   for (const note of notesOnPoints(io, open.filter(keepsAllPoints)))
     io.out(wrap(note, io.columns).join('\n'));
 }

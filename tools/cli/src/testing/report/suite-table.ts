@@ -10,7 +10,8 @@ import {
 } from '@lockstep/test-harness/trace';
 import { stripVTControlCharacters } from 'node:util';
 import { localize, type Io } from '../../terminal/io.ts';
-import { count, formatPoints, outOf, renderTable, type Column } from '../../terminal/table.ts';
+import { formatPoints, outOf, renderTable, type Column } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { earnedBy, type SuiteReport, type TestReport } from './suite-report.ts';
 
 type Failed = Extract<TestReport['runs'][number]['verdict'], { readonly status: 'fail' }>;
@@ -147,10 +148,10 @@ function linesOf(
       folded: unwritten,
       name: mark(io, 'fail'),
       result: unwritten.some((test) => unbegunOf(test) !== undefined)
-        ? `${count(unwritten.length, 'test')} with missing behavior`
-        : `${count(unwritten.length, 'test')} not implemented`,
+        ? msg`${pluralize(unwritten.length, 'test')} with missing behavior`
+        : msg`${pluralize(unwritten.length, 'test')} not implemented`,
     },
-    { folded: passed, name: mark(io, 'pass'), result: `${count(passed.length, 'test')} passed` },
+    { folded: passed, name: mark(io, 'pass'), result: `${pluralize(passed.length, 'test')} passed` },
   ].filter(({ folded }) => folded.length > 0);
   const isWhole = folds[0]?.folded.length === tests.length;
   const sums = folds.map(({ folded, name, result }): Line => ({
@@ -182,7 +183,7 @@ function avoidedIn(
   const { avoidable = [] } = part.tests.find((test) => test.id === id) ?? {};
   const name = avoidable.find((one) => !runs.some(({ reached }) => reached.includes(one)));
   if (status !== 'pass' || name === undefined) return undefined;
-  return localize(io, `never reached "${name}"; this costs no points`);
+  return localize(io, msg`never reached "${name}"; this costs no points`);
 }
 
 function pointsOf(io: Io, tests: readonly TestReport[]): string {
@@ -214,8 +215,8 @@ function noteOnVoidRun({ id, status, runs, missing }: TestReport): string[] {
   if (seed === undefined || status === 'fail') return [];
   const what = `"${missing.join('", "')}"`;
   return status === 'pass'
-    ? [`${id}: seed ${seed} never reached ${what}. Another seed replaced each void run, as in the grader.`]
-    : [`${id}: the first void run has seed ${seed}.`];
+    ? [msg`${id}: seed ${seed} never reached ${what}. Another seed replaced each void run, as in the grader.`]
+    : [msg`${id}: the first void run has seed ${seed}.`];
 }
 
 /** Explains why failed tests keep points. A student can't act on a note about a test that passes. */
@@ -270,10 +271,10 @@ function unwrittenIn(io: Io, test: TestReport): string | undefined {
   const unbegun = unbegunOf(test);
   if (unbegun !== undefined) {
     const message = localize(io, withPhrase(unbegun.message, unbegun.phrase));
-    return localize(io, `missing behavior: ${visibleText(message)}`);
+    return localize(io, msg`missing behavior: ${visibleText(message)}`);
   }
   if (verdict?.notImplemented !== true) return undefined;
-  return localize(io, `not implemented: ${visibleText(verdict.message)}`);
+  return localize(io, msg`not implemented: ${visibleText(verdict.message)}`);
 }
 
 /** Returns the measured value that came closest to its bound, e.g. `24 of 30 messages`. */
@@ -295,7 +296,7 @@ function boundsOf(io: Io, test: TestReport): string {
 export function summaryLine(report: SuiteReport): string {
   const passed = report.tests.filter(({ status }) => status === 'pass').length;
   const { earned, possible } = report.points;
-  const total = `${passed} of ${count(report.tests.length, 'test')} passed`;
+  const total = `${passed} of ${pluralize(report.tests.length, 'test')} passed`;
   const unrun = report.tests.filter(({ status }) => status === 'not-run').length;
   const rest = unrun === 0 ? '' : ` (${unrun} not run to the end)`;
   const points =
@@ -306,5 +307,5 @@ export function summaryLine(report: SuiteReport): string {
 /** Describes the seeds: `seed 7`, or `5 seeds (1 to 5)`. */
 export function seedsText(seeds: readonly string[]): string {
   const [first = '', last = ''] = [seeds[0], seeds.at(-1)];
-  return seeds.length === 1 ? `seed ${first}` : `${seeds.length} seeds (${first} to ${last})`;
+  return seeds.length === 1 ? `seed ${first}` : msg`${seeds.length} seeds (${first} to ${last})`;
 }

@@ -8,7 +8,7 @@ import { suggestNewSeeds } from '../../labs/course-scoring.ts';
 import { describeMissing, inOurNames } from '../../labs/course-tests.ts';
 import { readSteps } from '../../labs/handout-order.ts';
 import { localize, type Io } from '../../terminal/io.ts';
-import { count } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { seedSearchCommand, namesTests, replayOfRun, type SuiteRun } from '../plan/prepare.ts';
 
 /** Says what to change where the code missed a demand that its own course doesn't make. */
@@ -66,7 +66,9 @@ export function showSkipped(io: Io, lab: LabInfo, choice: TestChoice): void {
   const [first] = skipped;
   if (first === undefined) return;
   io.out('');
-  io.out(localize(io, `${count(skipped.length, 'test')} skipped. To see why, name one: --test ${first.id}`));
+  io.out(
+    localize(io, msg`${pluralize(skipped.length, 'test')} skipped. To see why, name one: --test ${first.id}`),
+  );
 }
 
 /** Says which of the chosen tests of MIT's didn't run here, and how others differ. */

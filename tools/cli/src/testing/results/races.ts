@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   checkRaces,
   describeRaceCheck,
@@ -83,7 +84,7 @@ export function showRaces(io: Io, suite: SuiteRun, { races }: RaceCheck): void {
     for (const line of wrap(visibleText(localizeVerdict(io, race)), io.columns - 2)) io.out(`  ${line}`);
     io.out(`    ${replayOfRun(io, suite, { test: race.test, seed: race.seed ?? '' })} --race`);
   }
-  if (races.length > MAX_SHOWN) io.out(localize(io, `  … and ${races.length - MAX_SHOWN} more`));
+  if (races.length > MAX_SHOWN) io.out(localize(io, msg`  … and ${races.length - MAX_SHOWN} more`));
 }
 
 /** Says for each lab in Go whether races were checked. */

@@ -12,7 +12,7 @@ import { EXIT } from '../../terminal/exit.ts';
 import { faultOf } from '../../terminal/internal-error.ts';
 import { CODE_CHANGED } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
-import { count } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { showAdvice, showCourseNotes, showSkipped } from './advice.ts';
 import { showCostlyFailures } from '../explaining/costly-failures.ts';
 import { explain, saveFailures, type SuiteFailures } from '../explaining/failures.ts';
@@ -143,11 +143,11 @@ async function showHiddenChecks(io: Io, { lab, loaded }: SuiteRun, { tests }: Su
 
 function showUnwritten(io: Io, { part, later }: UnimplementedPart): void {
   io.out('');
-  const hidden = count(later.length, 'later test');
+  const hidden = pluralize(later.length, 'later test');
   io.out(
     localize(
       io,
-      `Part ${part} isn't written yet, so the table leaves out ${hidden}. Use --part to see a later part.`,
+      msg`Part ${part} isn't written yet, so the table leaves out ${hidden}. Use --part to see a later part.`,
     ),
   );
 }

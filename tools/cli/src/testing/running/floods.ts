@@ -1,4 +1,5 @@
 /* Once a step has failed, its other runs only add a score and a list of tests. That isn't worth a long wait. */
+import { msg } from '@lockstep/sentences';
 import { wrap } from '@lockstep/test-harness/trace';
 import { localize, type Io } from '../../terminal/io.ts';
 import type { SuiteRun, TestRequest } from '../plan/prepare.ts';
@@ -14,6 +15,6 @@ export function mayStopAtFlood({ namesSeeds, reached }: TestRequest): boolean {
 
 /** Says that a flood has ended the step, and how to get the other runs. */
 export function showFloodStop(io: Io, { seeds }: SuiteRun): void {
-  const text = `Some runs are very long, so we skipped the rest. To run them all, add --seeds ${seeds.length}.`;
+  const text = msg`Some runs are very long, so we skipped the rest. To run them all, add --seeds ${seeds.length}.`;
   io.out(wrap(localize(io, text), io.columns).join('\n'));
 }

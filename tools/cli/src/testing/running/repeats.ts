@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { RunRepeat } from '@lockstep/test-harness/runner';
 import { visibleText, withPhrase, wrap } from '@lockstep/test-harness/trace';
 import { localize, type Io } from '../../terminal/io.ts';
@@ -14,7 +15,7 @@ export function repeatNotes(io: Io): (repeat: RunRepeat) => string[] {
   return ({ test, seed, message, phrase, subject, isAdvice, runCpuMs }) => {
     if ((!isAdvice && runCpuMs < COSTLY_MS) || named.has(subject) || named.size === MAX_SUBJECTS) return [];
     named.add(subject);
-    const head = isAdvice ? `${test}, seed ${seed}: ` : `${test}, seed ${seed}, is taking a while: `;
+    const head = isAdvice ? `${test}, seed ${seed}: ` : msg`${test}, seed ${seed}, is taking a while: `;
     const lines = wrap(
       visibleText(localize(io, head) + localize(io, withPhrase(message, phrase))),
       io.columns,

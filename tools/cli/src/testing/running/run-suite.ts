@@ -2,7 +2,7 @@ import { engine, isVoid, jobBase, keyOf, runMany, seedsLeft, type RunRequest } f
 import type { ChildKeeper, Row } from '@lockstep/test-harness/runner';
 import { localize, type Io } from '../../terminal/io.ts';
 import { Progress } from '../../terminal/progress.ts';
-import { count } from '../../terminal/table.ts';
+import { pluralize } from '@lockstep/sentences';
 import { isCostlyFailure, settlesTest } from '../explaining/costly-failures.ts';
 import { saveCosts, readCosts } from './costs.ts';
 import { mayStopAtFlood } from './floods.ts';
@@ -40,7 +40,7 @@ export async function runSuite(
   const { loaded, options, tests, seeds } = suite;
   const label = `${loaded.lab.id} on ${loaded.bundle.name}`;
   const progress = new Progress(io, loaded.lab.id);
-  progress.line(localize(io, `${label}: ${count(tests.length, 'test')} with ${seedsText(seeds)}`));
+  progress.line(localize(io, `${label}: ${pluralize(tests.length, 'test')} with ${seedsText(seeds)}`));
   const runs = tests.length * seeds.length;
   progress.planned(runs);
   const isUrgent = options.watch || (loaded.lab.dialect !== undefined && tests.length > 1);

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { engine, jobBase, keyOf, runMany } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
@@ -52,7 +53,7 @@ export async function withKnownFailures(
   const all = [...failures, ...(await checkFixes(io, suite, passing, ms, signal))];
   if (all.length === 0) return tested;
   const seeds = all.map(({ failure }) => `${failure.test.id} (${visibleText(failure.seed)})`).join(', ');
-  io.out(`\n${io.colors.red(localize(io, `These tests fail with other seeds: ${seeds}`))}`);
+  io.out(`\n${io.colors.red(localize(io, msg`These tests fail with other seeds: ${seeds}`))}`);
   io.out(localize(io, 'The points above count only the usual seeds, so your grade may be lower.'));
   const known = all.map(({ failure: { test, seed, verdict }, file }) => ({
     test: test.id,
@@ -159,7 +160,7 @@ export async function checkFixes(
       if (ms === 0 || (await checkExactly(codeOfTest(suite, test), known, signal)).kind === 'unknown')
         continue;
     io.out(
-      `\n${visibleText(localize(io, `${test} failed with seed ${seed} before, and that seed passes now.`))}`,
+      `\n${visibleText(localize(io, msg`${test} failed with seed ${seed} before, and that seed passes now.`))}`,
     );
     const longer = seedSearchCommand(io, suite, [...new Set(known.map((one) => one.test))].join());
     const leftMs = endMs - performance.now();

@@ -10,7 +10,7 @@ import { CODE_CHANGED } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { RANDOM } from '../../terminal/seed-option.ts';
-import { count } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import { showCauses } from '../explaining/causes.ts';
 import { explainFirst, saveFailures } from '../explaining/failures.ts';
 import { guidedSearch } from './guided-search.ts';
@@ -43,7 +43,7 @@ export async function searchNewSeeds(
     io.err(
       localize(
         io,
-        `${lab.id}: trying new seeds on ${count(tests.length, 'test')} for ${Math.ceil(ms / 1000)} s`,
+        msg`${lab.id}: trying new seeds on ${pluralize(tests.length, 'test')} for ${Math.ceil(ms / 1000)} s`,
       ),
     );
   // With --watch, the usual run has just repeated the known failures.
@@ -66,15 +66,15 @@ export async function searchNewSeeds(
   io.out('');
   showCoverage(io, suite, probes, seconds);
   if (guidedRuns > 0)
-    io.out(localize(io, `The guided search made ${count(guidedRuns, 'run')} in that time.`));
+    io.out(localize(io, msg`The guided search made ${pluralize(guidedRuns, 'run')} in that time.`));
   const failed = [...failures, ...again].map(({ failure }) => failure.test.id);
   const unwritten = [...found.keys()].filter(isNotImplemented).map(({ test }) => test);
   const untried = probes.flatMap(({ test, counted, weight }) => (counted === 0 && weight > 0 ? test.id : []));
   // A watch searches only tests that have just passed.
   if (untried.length > 0 && !options.watch)
-    io.out(io.colors.yellow(localize(io, `Not run, and so not passed: ${some(untried)}`)));
-  if (unwritten.length > 0) io.out(localize(io, `Not implemented yet: ${some(unwritten)}`));
-  if (failed.length > 0) io.out(io.colors.red(localize(io, `Found failures in: ${some(failed)}`)));
+    io.out(io.colors.yellow(localize(io, msg`Not run, and so not passed: ${some(untried)}`)));
+  if (unwritten.length > 0) io.out(localize(io, msg`Not implemented yet: ${some(unwritten)}`));
+  if (failed.length > 0) io.out(io.colors.red(localize(io, msg`Found failures in: ${some(failed)}`)));
   // A plain `test` doesn't repeat a race, which needs another build.
   const hasRace = [...failures, ...again].some(({ failure }) => failure.verdict.property === DATA_RACE);
   if (failed.length > 0 && options.impl !== undefined && !hasRace)
@@ -141,29 +141,31 @@ async function look(
 }
 
 function showCoverage(io: Io, { lab, loaded }: SuiteRun, probes: readonly Probe[], seconds: number): void {
-  const runs = count(
+  const runs = pluralize(
     probes.reduce((sum, { counted }) => sum + counted, 0),
     'run',
   );
   // A test that has failed gets few seeds, and that is no gap.
   const clean = probes.filter(({ test, weight, counted }) => weight >= weightOf(test) && counted > 0);
   const counts = clean.map(({ counted }) => counted);
-  const sentences = [localize(io, `${lab.id}: ${runs} with new seeds in ${seconds} s.`)];
+  const sentences = [localize(io, msg`${lab.id}: ${runs} with new seeds in ${seconds} s.`)];
   if (new Set(counts).size > 1)
     sentences.push(
       localize(
         io,
-        `${counts.length} tests passed ${Math.min(...counts)} to ${Math.max(...counts)} seeds each.`,
+        msg`${counts.length} tests passed ${Math.min(...counts)} to ${Math.max(...counts)} seeds each.`,
       ),
     );
   else if (counts.length > 1)
-    sentences.push(localize(io, `${counts.length} tests each passed ${count(Math.min(...counts), 'seed')}.`));
+    sentences.push(
+      localize(io, msg`${counts.length} tests each passed ${pluralize(Math.min(...counts), 'seed')}.`),
+    );
   const { seeds = 0 } = scoringOf(lab);
   const thin = clean.flatMap(({ test, counted }) => (counted < seeds ? test.id : []));
   if (loaded.lab.dialect !== undefined && loaded.source.env?.includes(RACE_VARIABLE) !== true)
     sentences.push(localize(io, 'Add --race to look for data races too.'));
   if (thin.length > 0)
-    sentences.push(localize(io, `These tests had fewer than the grader's ${seeds} seeds: ${some(thin)}`));
+    sentences.push(localize(io, msg`These tests had fewer than the grader's ${seeds} seeds: ${some(thin)}`));
   for (const line of wrap(sentences.join(' '), io.columns)) io.out(line);
 }
 

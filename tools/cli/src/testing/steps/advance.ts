@@ -1,4 +1,5 @@
 /* How `--watch --advance` moves through a handout. */
+import { msg } from '@lockstep/sentences';
 import { questionIn } from '@lockstep/handouts/question';
 import { findSteps, HARDER_FAULTS, isOptional, type Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -53,7 +54,7 @@ export async function advance(io: Io, passed: SuiteRun): Promise<Move> {
   const [left, next] = passed.options.advance === true ? stepAndNext(io, passed) : [];
   if (left === undefined || next === undefined) return { options: passed.options, action: 'stay' };
   storeMovePast(passed, left.id);
-  io.out(`\n${fitted(io, localize(io, `Moving on to step ${next.id}, "${next.title}".`))}`);
+  io.out(`\n${fitted(io, localize(io, msg`Moving on to step ${next.id}, "${next.title}".`))}`);
   return beginStep(io, passed, next);
 }
 
@@ -97,7 +98,7 @@ export function askForCode(io: Io, lab: LabInfo, { options, skippedBy }: Move): 
       : localize(io, 'This step is optional. To skip it, save your file without a change.');
   if (skippedBy !== undefined) io.out(skipping);
   const files = filesToEdit(io, lab, stepsToRead(io, lab, options.step), options.impl ?? '.');
-  io.out(fitted(io, localize(io, `Write your code in ${files}.`)));
+  io.out(fitted(io, localize(io, msg`Write your code in ${files}.`)));
   showWatchedStep(io, options);
 }
 
@@ -105,19 +106,22 @@ export function askForCode(io: Io, lab: LabInfo, { options, skippedBy }: Move): 
 export function showLastStep(io: Io, suite: SuiteRun): void {
   const { next } = progressOfCode(suite);
   if (next === undefined) return io.out(io.colors.bold(localize(io, 'Every step is done.')));
-  io.out(fitted(io, localize(io, `That was the last step, but step ${next} has no tick yet.`)));
+  io.out(fitted(io, localize(io, msg`That was the last step, but step ${next} has no tick yet.`)));
 }
 
 /** Says which step an advancing watch is at. */
 export function showWatchedStep(io: Io, options: TestRequest): void {
-  if (options.advance === true) io.out(localize(io, `Your next save tests step ${options.step}.`));
+  if (options.advance === true) io.out(localize(io, msg`Your next save tests step ${options.step}.`));
 }
 
 /** Says why an advancing watch returns to a step that has passed. */
 export function takeBackPass(io: Io, options: TestRequest): void {
   if (options.advance !== true) return;
   io.out(
-    fitted(io, localize(io, `Back to step ${options.step}: it passed, but more seeds have found a failure.`)),
+    fitted(
+      io,
+      localize(io, msg`Back to step ${options.step}: it passed, but more seeds have found a failure.`),
+    ),
   );
   showWatchedStep(io, options);
 }

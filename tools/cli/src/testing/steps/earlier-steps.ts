@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { engine, jobBase, keyOf, runMany } from '@lockstep/runs';
 import { stepsNeededBy } from '@lockstep/handouts/progress';
 import { findStep, isOptional } from '@lockstep/handouts/steps';
@@ -75,12 +76,12 @@ export async function confirmPass(
   writeReports({ ...report, heldBy: { step: setback.step.id, test, seed, verdict: failed } }, options);
   await explain(io, { ...suite, tests: allTests(lab) }, setback.run, signal);
   if (signal.aborted) return false;
-  const verdict = `Step ${options.step} isn't done yet: its own tests pass, but step ${setback.step.id} fails.`;
+  const verdict = msg`Step ${options.step} isn't done yet: its own tests pass, but step ${setback.step.id} fails.`;
   io.out(`\n${io.colors.red(localize(io, verdict))}`);
   if (setback.kind === 'regression') io.out(wrap(describeSetback(io, setback), io.columns).join('\n'));
   options.onAdvice?.(setback.step.id);
   if (io.hasKeys !== true)
-    io.out(localize(io, `To read step ${setback.step.id}: ${readCommand(io, lab, setback.step.id)}`));
+    io.out(localize(io, msg`To read step ${setback.step.id}: ${readCommand(io, lab, setback.step.id)}`));
   return false;
 }
 
@@ -163,7 +164,7 @@ async function findSetback(
     if (run?.verdict.status !== 'fail' || setback === undefined) return undefined;
     const isUnbegun = isNotImplemented(run) || unstartedWorkIn(run.verdict) !== undefined;
     if (!isUnbegun || setback.kind === 'regression') return { ...setback, run };
-    io.out(localize(io, `Step ${setback.step.id} isn't written yet, so its tests are left out.`));
+    io.out(localize(io, msg`Step ${setback.step.id} isn't written yet, so its tests are left out.`));
     const done = new Set(rows.map(keyOf));
     requests = requests.filter((one) => !done.has(keyOf(one)) && !setback.step.tests.includes(one.test));
   }
@@ -172,8 +173,8 @@ async function findSetback(
 
 /** Puts a setback into words. */
 export function describeSetback(io: Io, { kind, run, step }: Setback): string {
-  if (kind === 'unfinished') return localize(io, `An earlier step isn't finished: ${run.test} fails.`);
+  if (kind === 'unfinished') return localize(io, msg`An earlier step isn't finished: ${run.test} fails.`);
   return kind === 'regression'
-    ? localize(io, `${run.test} passed before your edits, so one of them broke it.`)
-    : localize(io, `The simpler test ${run.test}, from step ${step.id}, fails too.`);
+    ? localize(io, msg`${run.test} passed before your edits, so one of them broke it.`)
+    : localize(io, msg`The simpler test ${run.test}, from step ${step.id}, fails too.`);
 }

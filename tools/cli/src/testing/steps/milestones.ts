@@ -1,4 +1,5 @@
 /* What a learner reads after finishing a step or a lab. */
+import { msg } from '@lockstep/sentences';
 import { ARGUMENT_ANCHOR } from '@lockstep/handouts/course';
 import { WHEN_DONE, type Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -35,9 +36,12 @@ export function showAfterwards(io: Io, lab: LabInfo): void {
   const argument = link && placeOf(join(dirname(handout), link), /^## Why it's correct/);
   if (questions)
     io.out(
-      localize(io, `You have finished this lab. Check your understanding with its questions: ${questions}`),
+      localize(
+        io,
+        msg`You have finished this lab. Check your understanding with its questions: ${questions}`,
+      ),
     );
-  if (argument) io.out(localize(io, `Then read why our solution is correct: ${argument}`));
+  if (argument) io.out(localize(io, msg`Then read why our solution is correct: ${argument}`));
 }
 
 function placeOf(path: string, heading: RegExp): string | undefined {

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { limitsPages } from '@lockstep/handouts/site-text';
 import type { Step } from '@lockstep/handouts/steps';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -61,7 +62,7 @@ export async function showUnimplementedLayer(
   const labs = await usableLabs();
   const { id } = labOfLayer(labs, assignedLab(labs, suite.lab, layer.lab), layer.path);
   const command = nextCommand(io, `test ${id} --impl ${shellWord(layer.path)}`);
-  io.out(localize(io, `The unwritten code is in a lower layer. Finish that lab first: ${command}`));
+  io.out(localize(io, msg`The unwritten code is in a lower layer. Finish that lab first: ${command}`));
   return true;
 }
 
@@ -87,7 +88,7 @@ function showDirections(io: Io, suite: SuiteRun, { setback, step, isFirst }: Adv
   if (step === undefined || (step === setback?.step && !isFirst)) return;
   const named = readSteps(lab, io.page?.tag).find(({ id }) => id === step.id) ?? step;
   if (io.hasKeys === true)
-    return io.out(fitted(io, localize(io, `Work on step ${named.id}, "${named.title}".`)));
+    return io.out(fitted(io, localize(io, msg`Work on step ${named.id}, "${named.title}".`)));
   showStep(io, lab, named, {
     command: isFirst ? stepCommand(io, suite, step.id) : undefined,
     isStop: findStop(io, options.impl ?? '', step.id) !== undefined,
@@ -97,7 +98,7 @@ function showDirections(io: Io, suite: SuiteRun, { setback, step, isFirst }: Adv
 function offerHelp(io: Io, { lab }: SuiteRun, step: Step | undefined, { verdict }: Run): void {
   if (verdict.status === 'pass') return;
   const limits = verdict.kind === 'budget' ? findLimits(io, lab) : undefined;
-  if (limits !== undefined) io.out(localize(io, `The limits of this lab are in ${shortPath(limits)}.`));
+  if (limits !== undefined) io.out(localize(io, msg`The limits of this lab are in ${shortPath(limits)}.`));
   // A student who hasn't written the step yet isn't stuck.
   if (step === undefined || unstartedWorkIn(verdict) !== undefined || io.hasKeys === true) return;
   offerMistakes(io, lab, step.id, [step]);

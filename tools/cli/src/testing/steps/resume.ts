@@ -6,6 +6,7 @@
  * 3. The learner may have written it since, so its tests run without a report. If they pass, go back to 2.
  * 4. The watch begins at the first step that doesn't pass.
  */
+import { msg } from '@lockstep/sentences';
 import { testsToCheck } from '@lockstep/handouts/progress';
 import { isOptional, type Step } from '@lockstep/handouts/steps';
 import { engine, jobBase, runMany } from '@lockstep/runs';
@@ -26,7 +27,7 @@ export async function resume(io: Io, trying: StepContext): Promise<Move | undefi
   const { labs, lab, options, signal } = trying;
   const steps = plannedSteps(lab, io.page?.tag).filter(({ tests }) => tests.length > 0);
   const [first] = steps;
-  if (first === undefined) throw new UsageError(`${lab.id} has no steps, so leave out --advance.`);
+  if (first === undefined) throw new UsageError(msg`${lab.id} has no steps, so leave out --advance.`);
   const suite = await prepareSuite(labs, lab, atStep(options, first));
   await recheckPassed(io, trying, suite);
   if (signal.aborted) return undefined;
@@ -43,7 +44,10 @@ export async function resume(io: Io, trying: StepContext): Promise<Move | undefi
   const progress = progressOfCode(suite);
   const [done, all] = [progress.done.steps.length, progress.steps.size];
   io.out(
-    fitted(io, localize(io, `You are at step ${step.id}, "${step.title}". Steps done: ${done} of ${all}.`)),
+    fitted(
+      io,
+      localize(io, msg`You are at step ${step.id}, "${step.title}". Steps done: ${done} of ${all}.`),
+    ),
   );
   if (hasOpenFailure(suite, step)) return { options: atStep(options, step), action: 'test' };
   const move = await beginStep(io, suite, step);

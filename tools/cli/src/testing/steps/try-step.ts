@@ -1,4 +1,5 @@
 /* Finds out whether the code already passes a step, without a report that the learner hasn't asked for. */
+import { msg } from '@lockstep/sentences';
 import { testsToCheck } from '@lockstep/handouts/progress';
 import type { Step } from '@lockstep/handouts/steps';
 import { engine, jobBase, runMany } from '@lockstep/runs';
@@ -25,9 +26,9 @@ export interface StepContext {
 
 /** Returns true if the step is done, and then says so. */
 export async function tryStep(io: Io, trying: StepContext, step: Step): Promise<boolean> {
-  const isDone = await withStatusMessage(io, `trying step ${step.id}`, runQuietly(trying, step));
+  const isDone = await withStatusMessage(io, msg`trying step ${step.id}`, runQuietly(trying, step));
   if (!isDone || trying.signal.aborted) return false;
-  io.out(io.colors.green(fitted(io, localize(io, `Step ${step.id} passes: ${step.title}`))));
+  io.out(io.colors.green(fitted(io, localize(io, msg`Step ${step.id} passes: ${step.title}`))));
   return true;
 }
 

@@ -7,7 +7,7 @@ import { codeRow } from '../../failures/code-frame.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { withStatusMessage } from '../../terminal/progress.ts';
 import { shortPath } from '../../terminal/shell.ts';
-import { count } from '../../terminal/table.ts';
+import { msg, pluralize } from '@lockstep/sentences';
 import type { SuiteRun } from '../plan/prepare.ts';
 import { namesWhatIsMissing, typeErrors } from './typecheck.ts';
 
@@ -32,7 +32,7 @@ export function startTypeCheck(
     const missing = errors.filter(namesWhatIsMissing);
     list(io, "Your code uses names that don't exist here:", missing, index, folder);
     const others = errors.filter((error) => !namesWhatIsMissing(error));
-    const found = `${count(others.length, 'type error')} in ${folder}`;
+    const found = `${pluralize(others.length, 'type error')} in ${folder}`;
     list(io, hasFailed ? `Check ${found} first:` : `${found} (the tests run anyway):`, others, index, folder);
   };
 }
@@ -47,5 +47,5 @@ function list(io: Io, title: string, errors: readonly string[], index: LineIndex
     if (index.textOf(id) !== '') io.err(io.errColors.cyan(codeRow(io, index, id)));
   }
   if (errors.length > MAX_TYPE_ERRORS)
-    io.err(localize(io, `  … and ${errors.length - MAX_TYPE_ERRORS} more`));
+    io.err(localize(io, msg`  … and ${errors.length - MAX_TYPE_ERRORS} more`));
 }

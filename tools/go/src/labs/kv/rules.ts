@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { FOR_A_STEP, rulesFrom, type Rules } from '../../rules.ts';
 import { isOfRsm } from './rsm/tests.ts';
 import { isSingle, rules as singleRules } from './single/rules.ts';
@@ -85,6 +86,6 @@ export const rules: Rules = (test, year) => {
     };
   const rule = listed(test, year);
   return rule.use === 'safety' && test.endsWith('/speed')
-    ? { use: 'skipped', why: `The key/value lab of ${year.name} has no speed test.` }
+    ? { use: 'skipped', why: msg`The key/value lab of ${year.name} has no speed test.` }
     : rule;
 };

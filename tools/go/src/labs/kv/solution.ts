@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { posix } from 'node:path';
 import { with2024 } from '../../years.ts';
 import { packagesWith, type Files, type Solution } from '../../source/solution.ts';
@@ -65,7 +66,7 @@ function findStore(files: Files, raft: Solution): Solution | string {
   if (folder === undefined)
     return 'There is a Raft in Go, but no package kvraft with a function StartKVServer.';
   if (others.length > 0)
-    return `There is more than one kvraft: ${[folder, ...others].join(', ')}. Keep only the right one.`;
+    return msg`There is more than one kvraft: ${[folder, ...others].join(', ')}. Keep only the right one.`;
   return {
     ...raft,
     folder,

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { posix } from 'node:path';
 import { YEARS, type Year } from '../../years.ts';
 import {
@@ -34,7 +35,7 @@ export function findMapReduce(files: Files): Solution | string {
   if (folder === undefined)
     return 'There are Go files, but no package mr with a function MakeCoordinator or MakeMaster.';
   if (others.length > 0)
-    return `There is more than one MapReduce in Go: ${[folder, ...others].join(', ')}. Keep only the right one.`;
+    return msg`There is more than one MapReduce in Go: ${[folder, ...others].join(', ')}. Keep only the right one.`;
   const own = ownTexts(files, folder).join('\n');
   const [, make = '', socket] = MAKE.exec(own) ?? [];
   const buildable = YEARS.filter(({ mapReduce }) => mapReduce?.isGoTest === (socket !== undefined));

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { FOR_A_STEP, rulesFrom, type Rules } from '../../rules.ts';
 
 const listed = rulesFrom('raft', [
@@ -78,6 +79,6 @@ const listed = rulesFrom('raft', [
 export const rules: Rules = (test, year) => {
   const rule = listed(test, year);
   return rule.use !== 'skipped' && rule.needs === 'snapshot' && !year.hasSnapshots
-    ? { use: 'skipped', why: `The Raft lab of ${year.name} has no interface for snapshots.` }
+    ? { use: 'skipped', why: msg`The Raft lab of ${year.name} has no interface for snapshots.` }
     : rule;
 };

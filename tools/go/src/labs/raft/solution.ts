@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { posix } from 'node:path';
 import { YEARS, type Year } from '../../years.ts';
 import { addedMethods } from '../../source/persister.ts';
@@ -25,7 +26,7 @@ export function findRaft(files: Files, lab: keyof typeof STORES = 'raft'): Solut
   const [folder, ...others] = raftsFor(files, lab);
   if (folder === undefined) return 'There are Go files, but no package raft with a function Make.';
   if (others.length > 0)
-    return `There is more than one Raft in Go: ${[folder, ...others].join(', ')}. Keep only the right one.`;
+    return msg`There is more than one Raft in Go: ${[folder, ...others].join(', ')}. Keep only the right one.`;
   const own = ownTexts(files, folder);
   if (own.some(hasUnknownApplyMsg))
     return "This Raft has an interface that Lockstep doesn't know: its ApplyMsg is from none of MIT's years.";

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { with2024 } from '../../years.ts';
 import { describeDraft } from '../../source/drafts.ts';
 import { packagesWith, usualFolders } from '../../source/solution.ts';
@@ -34,13 +35,13 @@ export function findShards(files: Files): Solution | string {
     const all = packagesWith(files, clause, new RegExp(`^func ${declares}\\(`, 'm'));
     const [folder, ...others] = usualFolders(all, usual);
     if (others.length > 0)
-      return `There is more than one package ${name}: ${[folder, ...others].join(', ')}. Keep only the right one.`;
+      return msg`There is more than one package ${name}: ${[folder, ...others].join(', ')}. Keep only the right one.`;
     if (folder !== undefined) folders[role] = folder;
     // Up to 2024, a controller alone earns part A.
     else if (hasVersions || role !== 'kv')
       return (
         describeDraft(files, packagesWith(files, clause)) ??
-        `There is a Raft in Go, but no package ${name} with a function ${declares}.`
+        msg`There is a Raft in Go, but no package ${name} with a function ${declares}.`
       );
   }
   const { controller = '', kv } = folders;

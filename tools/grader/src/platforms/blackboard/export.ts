@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { stringify } from 'csv-stringify/sync';
 import { GradingError } from '../../formats/grading-error.ts';
 import { parseAmount, plainHeader } from '../../formats/tables.ts';
@@ -24,14 +25,15 @@ function fillBlackboardGradebook(input: ExportInput): ExportedFile {
   const assignments = headers.filter((header) => BLACKBOARD_COLUMN.test(header));
   if (assignments.length === 0 || headerFor(headers, ['Username']) === undefined)
     throw new GradingError(
-      `${list.file} isn't a Blackboard gradebook. Export one from Blackboard and pass it with --roster.`,
+      msg`${list.file} isn't a Blackboard gradebook. Export one from Blackboard and pass it with --roster.`,
     );
   const keyOf = (header: string): string => `Blackboard ${header.split('|').at(-1)}`;
   const column = list.column(assignments, shortTitle, keyOf);
   const [, possible, display = ''] = BLACKBOARD_COLUMN.exec(column) ?? [];
   if (possible === undefined || /^(percentage|letter|text|complete)/i.test(display))
     throw new GradingError(
-      `The column "${column}" doesn't take points. Choose an assignment's column, and set its display to "Score".`,
+      msg`The column "${column}" doesn't take points. Choose an assignment's column, and set its display to
+          "Score".`,
     );
   // Blackboard writes a thousand points as 1,000.
   const most = parseAmount(possible) ?? Number(possible.replaceAll(',', ''));

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { stringify } from 'csv-stringify/sync';
 import { GradingError } from '../../formats/grading-error.ts';
 import { shortTitle, titlesOf } from '../../publish/export/column-titles.ts';
@@ -24,11 +25,12 @@ function fillBrightspaceGradebook(input: ExportInput): ExportedFile {
   const assignments = headers.filter((header) => BRIGHTSPACE_COLUMN.test(header));
   if (assignments.length === 0 || students.length === 0)
     throw new GradingError(
-      `${list.file} isn't a Brightspace gradebook. Export one with "Points grade" selected, and pass it with --roster.`,
+      msg`${list.file} isn't a Brightspace gradebook. Export one with "Points grade" selected, and pass it
+          with --roster.`,
     );
   const keyOf = (header: string): string => `Brightspace ${shortTitle(header)}`;
   const column = list.column(assignments, shortTitle, keyOf);
-  if (!assignments.includes(column)) throw new GradingError(`The column "${column}" doesn't take points.`);
+  if (!assignments.includes(column)) throw new GradingError(msg`The column "${column}" doesn't take points.`);
   const most = list.amount(BRIGHTSPACE_COLUMN.exec(column)?.[1] ?? '', column);
   const { rows, ...filled } = fillColumn(input, list, {
     header: column,

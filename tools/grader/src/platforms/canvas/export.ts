@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { stringify } from 'csv-stringify/sync';
 import { GradingError } from '../../formats/grading-error.ts';
 import { adviceOnAmount, parseAmount, plainHeader } from '../../formats/tables.ts';
@@ -36,7 +37,7 @@ function fillCanvasGradebook(input: ExportInput): ExportedFile {
   const students = headers.filter(isStudent).sort((a, b) => placeOf(a) - placeOf(b));
   if (!students.some((header) => plainHeader(header) === 'section'))
     throw new GradingError(
-      `${list.file} isn't a Canvas gradebook. Export one from Canvas and pass it with --roster.`,
+      msg`${list.file} isn't a Canvas gradebook. Export one from Canvas and pass it with --roster.`,
     );
   // The label "Points Possible" may be translated, so also accept any non-student row that contains numbers.
   const above = list
@@ -59,8 +60,8 @@ function fillCanvasGradebook(input: ExportInput): ExportedFile {
   const most = possible === '' ? 0 : parseAmount(possible);
   if (most === undefined)
     throw new GradingError(
-      `${list.file} has "${possible}" as the points possible of ${column}. That isn't a number.` +
-        adviceOnAmount(possible),
+      msg`${list.file} has "${possible}" as the points possible of ${column}. That isn't a
+          number.${adviceOnAmount(possible)}`,
     );
   const { rows, ...filled } = fillColumn(input, list, {
     header: column,

@@ -1,4 +1,5 @@
 /* Reads an assignment's submissions from Canvas's API. No other list of Canvas has times and due dates. */
+import { msg } from '@lockstep/sentences';
 import * as z from 'zod';
 import { GradingError } from '../../formats/grading-error.ts';
 import type { ListedLateness, Presence } from '../../formats/claims.ts';
@@ -39,13 +40,14 @@ export function readCanvasSubmissions(file: string): RosterEntry[] {
   const parsed = z.array(submissionSchema).min(1).safeParse(parsePages(file));
   if (!parsed.success)
     throw new GradingError(
-      `${file} isn't Canvas's list of submissions (${problemIn(parsed.error)}). While you're logged in, save ` +
-        '/api/v1/courses/COURSE/assignments/ASSIGNMENT/submissions?include[]=user&per_page=100 again.',
+      msg`${file} isn't Canvas's list of submissions (${problemIn(parsed.error)}). While you're logged in,
+          save /api/v1/courses/COURSE/assignments/ASSIGNMENT/submissions?include[]=user&per_page=100 again.`,
     );
   const assignments = new Set(parsed.data.map((one) => one.assignment_id));
   if (assignments.size > 1)
     throw new GradingError(
-      `${file} has the submissions of several assignments (${[...assignments].join(', ')}). Save only this one's.`,
+      msg`${file} has the submissions of several assignments (${[...assignments].join(', ')}). Save only this
+          one's.`,
     );
   // If a new download was appended to an old one, its entries count.
   const submissions = [...new Map(parsed.data.map((one) => [one.user_id, one])).values()];
@@ -80,7 +82,7 @@ function parsePages(file: string): unknown[] {
     return (JSON.parse(`[${text}]`, keepDigits) as unknown[]).flat(2);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    throw new GradingError(`${file} isn't complete JSON. Save it again from Canvas, as raw data.`);
+    throw new GradingError(msg`${file} isn't complete JSON. Save it again from Canvas, as raw data.`);
   }
 }
 

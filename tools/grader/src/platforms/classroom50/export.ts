@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { shortPoints, toJson } from '@lockstep/runs';
 import { GradingError } from '../../formats/grading-error.ts';
 import type { Results } from '../../formats/results.ts';
@@ -32,14 +33,14 @@ function toClassroom50(input: ExportInput): ExportedFile {
   if (refusal !== undefined) throw new GradingError(refusal);
   if (shortPoints(row.points) > shortPoints(row.possible))
     throw new GradingError(
-      `Classroom 50 doesn't allow extra credit, so it can't take ${row.points} of ${row.possible} points. ` +
-        'Lower the override, and grade again with --confirm-changes.',
+      msg`Classroom 50 doesn't allow extra credit, so it can't take ${row.points} of ${row.possible} points.
+          Lower the override, and grade again with --confirm-changes.`,
     );
   const missing = Object.values(IDENTITY).filter((name) => (env[name] ?? '') === '');
   if (missing.length > 0) {
     throw new GradingError(
-      "Classroom 50 identifies the submission through environment variables. These aren't set: " +
-        `${missing.join(', ')}.`,
+      msg`Classroom 50 identifies the submission through environment variables. These aren't set:
+          ${missing.join(', ')}.`,
     );
   }
   const items = reportedItems(row);

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { claim } from '../../formats/claims.ts';
 import { hold, type Hold } from '../../formats/holds.ts';
 import { formatUtc } from '../../time/date-times.ts';
@@ -23,6 +24,6 @@ export function timeClaims(timing: Timing): PlatformClaim[] {
 
 function describeConflict(time: string, isPush: boolean): Hold {
   return isPush
-    ? hold('late-push', `The work was pushed at ${time}, but that time wasn't used for the penalty.`)
-    : hold('late-push', `The graded commit is from ${time}, but that time wasn't used for the penalty.`);
+    ? hold('late-push', msg`The work was pushed at ${time}, but that time wasn't used for the penalty.`)
+    : hold('late-push', msg`The graded commit is from ${time}, but that time wasn't used for the penalty.`);
 }

@@ -1,4 +1,5 @@
-import { count, shortPoints, sum, toJson } from '@lockstep/runs';
+import { shortPoints, sum, toJson } from '@lockstep/runs';
+import { pluralize } from '@lockstep/sentences';
 import { visibleLines } from '@lockstep/test-harness/trace';
 import type { ManualResult, SubmissionResult } from '../../formats/results.ts';
 import type { ExportedFile, Exporter, ExportInput } from '../../publish/export/export-input.ts';
@@ -69,7 +70,7 @@ function withScore({ results, times }: ExportInput, row: SubmissionResult): stri
     output: visibleLines(
       [
         ...summary,
-        `Graded with ${count(results.seeds, 'seed')} per test.`,
+        `Graded with ${pluralize(results.seeds, 'seed')} per test.`,
         ...row.labs.flatMap(remarksOn),
       ].join('\n'),
     ),

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { claim, type ListedLateness, type Range } from '../../formats/claims.ts';
 import { hold, type Hold } from '../../formats/holds.ts';
 import { until, type Timing } from '../../time/timing.ts';
@@ -49,7 +50,7 @@ function rangesOf({ lateBy }: ListedLateness, timing: Timing): Range[] {
 }
 
 function describeConflict(said: string, ranges: readonly Range[], timing: Timing): Hold {
-  const text = `Gradescope counts this as ${said} late, not ${ownLateness(timing)}.`;
+  const text = msg`Gradescope counts this as ${said} late, not ${ownLateness(timing)}.`;
   if (ranges.every(({ toMs }) => toMs < Math.max(timing.timeMs ?? 0, timing.lastDueMs)))
     return hold('disputed-lateness', text);
   return hold('disputed-lateness', text, "Set `due` in grading.yaml to Gradescope's due date.");

@@ -3,6 +3,7 @@
  * we send times that are too late, and Moodle lets them replace a colleague's grade. If it lies west, Moodle skips our
  * rows. So we compare the times with what we know from elsewhere.
  */
+import { msg } from '@lockstep/sentences';
 import { GradingError } from '../../formats/grading-error.ts';
 import type { Results } from '../../formats/results.ts';
 import { rowOf } from '../../publish/export/fill-column.ts';
@@ -37,17 +38,20 @@ export function checkZone(reading: Reading, results: Results): string[] {
   const { book, zone } = reading;
   if (hasGradeAfterDownload(reading) || hasImportsBeforeExport(reading))
     throw new GradingError(
-      `The times of the grades in ${book.file} are impossible in ${zone}. Set your Moodle profile to that time zone, ` +
-        "and check this computer's clock. Then download the worksheet again, and grade again.",
+      msg`The times of the grades in ${book.file} are impossible in ${zone}. Set your Moodle profile to that
+          time zone, and check this computer's clock. Then download the worksheet again, and grade again.`,
     );
   const shown = zoneOfLateWork(reading, results);
   if (shown === 'other')
     throw new GradingError(
-      `The late work in ${book.file} doesn't fit the due date in ${zone}. Set your Moodle profile to that time zone, ` +
-        'and give Moodle the same due date as grading.yaml. Then download the worksheet again, and grade again.',
+      msg`The late work in ${book.file} doesn't fit the due date in ${zone}. Set your Moodle profile to that
+          time zone, and give Moodle the same due date as grading.yaml. Then download the worksheet again, and
+          grade again.`,
     );
   if (shown === 'same') return [];
-  return [`The export reads the worksheet's times in ${zone}. Your Moodle profile must have that time zone.`];
+  return [
+    msg`The export reads the worksheet's times in ${zone}. Your Moodle profile must have that time zone.`,
+  ];
 }
 
 function hasGradeAfterDownload({ book, times }: Reading): boolean {

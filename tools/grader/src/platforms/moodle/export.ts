@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { tokensOf } from '@lockstep/runs';
 import { stringify } from 'csv-stringify/sync';
 import { basename } from 'node:path';
@@ -81,8 +82,8 @@ function notesOnLocks({ roster, table }: Gradebook, changeable: string): string[
   const [word, entries] = rare;
   const students = entries.map(({ id, name = id }) => `${name} (${id})`).join(', ');
   return [
-    `Moodle skips a grade that is locked or overridden. The column "${changeable}" says "${word}" for ${students}, ` +
-      `and "${common[0]}" for the others.`,
+    msg`Moodle skips a grade that is locked or overridden. The column "${changeable}" says "${word}" for
+        ${students}, and "${common[0]}" for the others.`,
   ];
 }
 
@@ -106,11 +107,11 @@ function gradeColumns(
 ): { grade: string; maximum: string } {
   const chosen = headerFor(headers, [named ?? 'Grade']);
   if (named !== undefined && chosen === undefined)
-    throw new GradingError(`${file} has no column "${named}".`);
+    throw new GradingError(msg`${file} has no column "${named}".`);
   if (layout !== undefined) {
     if (layout.maximum === undefined) throw takesNoPoints(file);
     if (named !== undefined && chosen !== layout.grade)
-      throw new GradingError(`Moodle imports points only from the column "${layout.grade}".`);
+      throw new GradingError(msg`Moodle imports points only from the column "${layout.grade}".`);
     return { grade: layout.grade, maximum: layout.maximum };
   }
   // In another language, the maximum is known only by its place after the grade.
@@ -118,14 +119,14 @@ function gradeColumns(
   const maximum = headerFor(headers, ['Maximum grade']) ?? next;
   if (chosen !== undefined && maximum !== undefined) return { grade: chosen, maximum };
   throw new GradingError(
-    `${file} isn't a Moodle grading worksheet. Download one from Moodle and pass it with --roster.`,
+    msg`${file} isn't a Moodle grading worksheet. Download one from Moodle and pass it with --roster.`,
   );
 }
 
 function takesNoPoints(file: string): GradingError {
   return new GradingError(
-    `The assignment of ${file} uses a scale or has no grade, so Moodle would skip all points. In its settings, set ` +
-      'the type of the grade to "Point". Then download the worksheet again.',
+    msg`The assignment of ${file} uses a scale or has no grade, so Moodle would skip all points. In its
+        settings, set the type of the grade to "Point". Then download the worksheet again.`,
   );
 }
 
@@ -142,7 +143,7 @@ function refuseOtherAssignment({ file, roster }: Gradebook, { results, column }:
   const isNamed = namesLab(basename(file), { id, title: id });
   if (!isNamed && shapeOf(basename(file)).includes(shapeOf(id)))
     throw new GradingError(
-      `${file} seems to be the worksheet of an assignment other than ${id}. To use it anyway, add --column.`,
+      msg`${file} seems to be the worksheet of an assignment other than ${id}. To use it anyway, add --column.`,
     );
   // Moodle numbers the students anew for each assignment. Work from elsewhere may have been graded with any
   // assignment's worksheet as its class list, so its numbers count only together with the file's name.
@@ -151,7 +152,7 @@ function refuseOtherAssignment({ file, roster }: Gradebook, { results, column }:
   );
   if (!witnesses.some((row) => roster.some(({ id: participant }) => hasParticipant(row, participant))))
     throw new GradingError(
-      `Nothing shows that ${file} is the worksheet of ${id}. If it is, name it "${id}.csv", or add --column.`,
+      msg`Nothing shows that ${file} is the worksheet of ${id}. If it is, name it "${id}.csv", or add --column.`,
     );
 }
 

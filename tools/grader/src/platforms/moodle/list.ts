@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { claim, type ListedLateness, type Range } from '../../formats/claims.ts';
 import { hold, type Hold } from '../../formats/holds.ts';
 import { until, type Timing } from '../../time/timing.ts';
@@ -74,7 +75,7 @@ function rangesOf({ lateBy, due = '' }: ListedLateness, { last, lastDueMs }: Tim
 
 function describeConflict(said: string, timing: Timing): Hold {
   const isPunctual = timing.policies.every(({ dueMs }) => (timing.timeMs ?? 0) <= dueMs);
-  const text = `Moodle says "${said}", but by the listed time, the work is ${ownLateness(timing)} late.`;
+  const text = msg`Moodle says "${said}", but by the listed time, the work is ${ownLateness(timing)} late.`;
   if (isPunctual) return hold('marked-late', LATE_BUT_EARLY, CHECK_PROFILE);
   return hold('disputed-lateness', said === '' ? NOT_MARKED : text, CHECK_PROFILE);
 }
@@ -99,7 +100,7 @@ export function timeClaims({ entries, timeMs, last, lastDueMs }: Timing): Platfo
 
   // An earlier deadline costs the same as a later time.
   const readings = [aheadMs, aheadMs - DAY_MS].map((ms) => (isTimeTyped ? timeMs + ms : timeMs - ms));
-  const text = `The worksheet's due date (${due}) may be in another time zone than the dates in your own list.`;
+  const text = msg`The worksheet's due date (${due}) may be in another time zone than the dates in your own list.`;
   return [
     {
       claim: claim('deadline', 'list', listedDueMs),

@@ -1,4 +1,5 @@
 /* Decides whether one cell of a gradebook gets a settled grade, and words the reasons why it doesn't. */
+import { msg } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
 import { evidenceInList } from '../../reconcile/evidence.ts';
 import { digest } from '../../formats/digest.ts';
@@ -139,29 +140,31 @@ interface Wording {
 
 const LEFT_ALONE: Readonly<Record<Refusal, Wording>> = {
   changed: {
-    reason: (students) => `Left unchanged, because somebody changed them after an export: ${students}.`,
+    reason: (students) => msg`Left unchanged, because somebody changed them after an export: ${students}.`,
     advice: TO_OVERWRITE,
   },
   foreign: {
-    reason: (students) => `Left unchanged, because Lockstep didn't write these points: ${students}.`,
+    reason: (students) => msg`Left unchanged, because Lockstep didn't write these points: ${students}.`,
     advice: TO_OVERWRITE,
   },
   unclear: {
     reason: (students) =>
-      `Left unchanged, because their last export wasn't imported, or somebody undid it: ${students}.`,
+      msg`Left unchanged, because their last export wasn't imported, or somebody undid it: ${students}.`,
   },
   lowered: {
     reason: (students) =>
-      `Left unchanged, because the platform's late penalty or a person lowered them after an export: ${students}.`,
+      msg`Left unchanged, because the platform's late penalty or a person lowered them after an export:
+          ${students}.`,
     advice: TO_OVERWRITE,
   },
   'late-zero': {
-    reason: (students) => `Left unchanged, because their late work already has a 0: ${students}.`,
+    reason: (students) => msg`Left unchanged, because their late work already has a 0: ${students}.`,
     advice:
       "The platform's policy for missing work gives a 0 at the deadline. If nobody typed these, add --overwrite zeros.",
   },
   penalized: {
-    reason: (students) => `Left unchanged, because the platform may deduct for lateness again: ${students}.`,
+    reason: (students) =>
+      msg`Left unchanged, because the platform may deduct for lateness again: ${students}.`,
     advice:
       'If the platform\'s late penalty is off, add "deductedBy: lockstep" under `late` in grading.yaml. If it\'s on, ' +
       'add "deductedBy: platform", and grade again. With --as-graded, or if that file is gone, add ' +
@@ -169,29 +172,30 @@ const LEFT_ALONE: Readonly<Record<Refusal, Wording>> = {
   },
   locked: {
     reason: (students) =>
-      `Left unchanged, because their grade is locked or overridden in Moodle: ${students}.`,
+      msg`Left unchanged, because their grade is locked or overridden in Moodle: ${students}.`,
     advice: "Unlock it or clear the override in Moodle's gradebook. Then download the worksheet again.",
   },
   'unreadable-time': {
-    reason: (students) => `Left unchanged, because the time of their last grade can't be read: ${students}.`,
+    reason: (students) =>
+      msg`Left unchanged, because the time of their last grade can't be read: ${students}.`,
     advice:
       'Switch Moodle to English. Then download the worksheet again, and upload the export in English too.',
   },
-  'no-number': { reason: (students) => `Left unchanged, because their cell isn't a number: ${students}.` },
+  'no-number': { reason: (students) => msg`Left unchanged, because their cell isn't a number: ${students}.` },
   'has-work': {
     reason: (students) =>
-      `Left unchanged: ${students}. The grader found no work from them, ` +
-      'but the gradebook shows points or a submission.',
+      msg`Left unchanged: ${students}. The grader found no work from them, but the gradebook shows points or
+          a submission.`,
     advice: TO_DOWNLOAD,
   },
   'newer-work': {
     reason: (students) =>
-      `Left unchanged, because the platform has a newer submission than the graded one: ${students}.`,
+      msg`Left unchanged, because the platform has a newer submission than the graded one: ${students}.`,
     advice: TO_DOWNLOAD,
   },
   'above-maximum': {
     reason: (students) =>
-      `Left unchanged, because the platform takes no points above the maximum: ${students}.`,
+      msg`Left unchanged, because the platform takes no points above the maximum: ${students}.`,
   },
 };
 
@@ -207,7 +211,7 @@ function adviceOn(refusal: Refusal, students: readonly SkippedStudent[]): string
   if (refusal !== 'unclear') return LEFT_ALONE[refusal].advice;
   const words = students.map(({ id }) => (/^[\w.-]+$/.test(id) ? id : `"${id}"`));
   const flags = words.map((word) => `--overwrite ${word}`).join(' ');
-  return `If nobody undid these points, add: ${flags}`;
+  return msg`If nobody undid these points, add: ${flags}`;
 }
 
 /** Names the students who are left out. Each piece of advice follows the reasons that it's for. */

@@ -7,6 +7,7 @@
  *
  * A cell without points says nothing about work that came later. So we also remember which work each cell was for.
  */
+import { msg } from '@lockstep/sentences';
 import { writeWhole } from '@lockstep/files';
 import { toJson } from '@lockstep/runs';
 import { existsSync } from 'node:fs';
@@ -54,7 +55,8 @@ export function readExportHistory(folder: string): ExportHistory {
     return historySchema.parse(JSON.parse(readText(file))).cells;
   } catch {
     throw new GradingError(
-      `Can't read ${file}. If you delete it, exports leave all points alone that are already in the gradebook.`,
+      msg`Can't read ${file}. If you delete it, exports leave all points alone that are already in the
+          gradebook.`,
     );
   }
 }

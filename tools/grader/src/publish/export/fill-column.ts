@@ -5,6 +5,7 @@
  * its row, because an empty cell would erase the points. All other cells stay unchanged, unless a spreadsheet would
  * run them as formulas.
  */
+import { msg } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
 import { hasName, personFinder, type KnownPerson } from '../../read/lists/find-people.ts';
 import { findInRoster } from '../../read/lists/roster.ts';
@@ -97,7 +98,7 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
   }
   const without = input.isExcerpt === true ? [] : book.roster.filter((entry) => !byEntry.has(entry));
   notes.push(
-    `The points go into the column "${target.header}".`,
+    msg`The points go into the column "${target.header}".`,
     ...notesOnScale([...byEntry.values()], target),
     ...notesOnUnmatched(book, unknown, without),
     ...notesOnRefusals(left),
@@ -143,8 +144,8 @@ function historyOf(
   });
   if (history.isStale)
     throw new GradingError(
-      `${file} is older than your last export, so it lacks any points that were changed since. Download the ` +
-        'gradebook again.',
+      msg`${file} is older than your last export, so it lacks any points that were changed since. Download
+          the gradebook again.`,
     );
   return history;
 }
@@ -152,13 +153,13 @@ function historyOf(
 /** `--out-of` is only for a column without a maximum. */
 function maximumOf({ header, possible }: Target, { outOf }: ExportInput): number {
   if (outOf === undefined || possible === 0 || possible === outOf) return outOf ?? possible;
-  throw new GradingError(`The column "${header}" has a maximum of ${possible}. Remove --out-of.`);
+  throw new GradingError(msg`The column "${header}" has a maximum of ${possible}. Remove --out-of.`);
 }
 
 function hasNoMaximum({ file }: Gradebook, { header }: Target, { possible }: SubmissionResult): GradingError {
   return new GradingError(
-    `${file} has no maximum for the column "${header}". Give it with --out-of, such as --out-of ` +
-      `${shortPoints(possible)} for Lockstep's own points.`,
+    msg`${file} has no maximum for the column "${header}". Give it with --out-of, such as --out-of
+        ${shortPoints(possible)} for Lockstep's own points.`,
   );
 }
 
@@ -170,7 +171,7 @@ function notesOnStanding(doubted: readonly RosterEntry[], history: ColumnHistory
   });
   if (students.length === 0) return [];
   return [
-    `The points of an earlier export stay in the gradebook until you export new ones: ${students.join(', ')}.`,
+    msg`The points of an earlier export stay in the gradebook until you export new ones: ${students.join(', ')}.`,
   ];
 }
 
@@ -193,7 +194,9 @@ function overwrittenIn(
     .map((student) => {
       const entry = findInRoster(roster, [student]);
       if (entry !== undefined) return entry;
-      throw new GradingError(`"${student}" isn't exactly one student in ${file}. Give --overwrite their id.`);
+      throw new GradingError(
+        msg`"${student}" isn't exactly one student in ${file}. Give --overwrite their id.`,
+      );
     });
   return (entry, verdict) => named.includes(entry) || (verdict === 'late-zero' && typed.includes(ZEROS));
 }
@@ -205,10 +208,10 @@ function resultsFor({ results, labs }: ExportInput, column: Column): { results: 
   if (lab !== undefined)
     return {
       results: selectLabs(results, [lab.id]),
-      notes: [`The column gets only the points of ${lab.id}.`],
+      notes: [msg`The column gets only the points of ${lab.id}.`],
     };
   const all = results.labs.map(({ id }) => id).join(', ');
-  return { results, notes: [`The column gets the total of ${all}. To export one lab, use --lab.`] };
+  return { results, notes: [msg`The column gets the total of ${all}. To export one lab, use --lab.`] };
 }
 
 /** Finds the result for each student of the gradebook, and the students who aren't in it. */
@@ -232,8 +235,8 @@ function match(
     isAbsent(row) || row.labs.every(({ status, hash }) => status === 'not-graded' && hash === undefined);
   if (byEntry.values().every(hasNoWork))
     throw new GradingError(
-      `No submission belongs to a student in ${file}, so there is nothing to export. Check that it's ` +
-        'the gradebook of this class.',
+      msg`No submission belongs to a student in ${file}, so there is nothing to export. Check that it's the
+          gradebook of this class.`,
     );
   return { byEntry, unknown };
 }
@@ -249,15 +252,16 @@ function notesOnUnmatched(
   const namesakes = unknown.filter(hasNamesake).map(({ id, name = id }) => `${name} (${id})`);
   const notes: string[] = [];
   if (unlisted.length > 0)
-    notes.push(`These students aren't in ${file}, so they get no points there: ${unlisted.join(', ')}.`);
+    notes.push(msg`These students aren't in ${file}, so they get no points there: ${unlisted.join(', ')}.`);
   if (namesakes.length > 0)
     notes.push(
-      `${file} has the names of these students but not their ids, so they get no points there: ` +
-        `${namesakes.join(', ')}. If it does list one of them, enter the points by hand.`,
+      msg`${file} has the names of these students but not their ids, so they get no points there:
+          ${namesakes.join(', ')}. If it does list one of them, enter the points by hand.`,
     );
   if (without.length > 0)
     notes.push(
-      `Left unchanged, because the results don't have them: ${without.map(({ id, name = id }) => name).join(', ')}.`,
+      msg`Left unchanged, because the results don't have them:
+          ${without.map(({ id, name = id }) => name).join(', ')}.`,
     );
   return notes;
 }
@@ -272,7 +276,7 @@ function oneOf(first: SubmissionResult | undefined, second: SubmissionResult): S
   if (first === undefined || second.status === 'not-graded') return second;
   if (first.status === 'not-graded' || first.points === second.points) return first;
   throw new GradingError(
-    `${first.name} and ${second.name} belong to the same student but have different points. Delete the ` +
-      'wrong one and grade again.',
+    msg`${first.name} and ${second.name} belong to the same student but have different points. Delete the
+        wrong one and grade again.`,
   );
 }

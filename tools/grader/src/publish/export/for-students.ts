@@ -1,4 +1,5 @@
 /* Every export may reach a student, so each starts from results without the teacher's secrets. */
+import { msg } from '@lockstep/sentences';
 import { isSearch } from '../../settings/search-plan.ts';
 import type { LabResult, Results, SubmissionResult } from '../../formats/results.ts';
 import { hasScore } from '../../score/has-score.ts';
@@ -16,7 +17,7 @@ export function hiddenNames({ labs }: Results): Map<string, HiddenName> {
       lab.tests
         .filter(({ hidden }) => hidden === true)
         .map(
-          ({ id }, i) => [id, { id: `${lab.id}/hidden-${i + 1}`, title: `Hidden test ${i + 1}` }] as const,
+          ({ id }, i) => [id, { id: `${lab.id}/hidden-${i + 1}`, title: msg`Hidden test ${i + 1}` }] as const,
         ),
     ),
   );

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
 import { fullName } from '../../formats/row-names.ts';
 import { blackboard } from '../../platforms/blackboard/export.ts';
@@ -57,7 +58,7 @@ export function exportResults(format: ExportFormat, input: ExportInput): Exporte
     ...(exported.changes === undefined ? notesOnHeld(results, input.speech) : []),
     ...(above.length === 0
       ? []
-      : [`An override gives these students more than the maximum: ${above.map(fullName).join(', ')}.`]),
+      : [msg`An override gives these students more than the maximum: ${above.map(fullName).join(', ')}.`]),
   ];
   return { ...exported, notes };
 }

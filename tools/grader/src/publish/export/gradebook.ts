@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { parseRoster, type Roster } from '../../read/lists/roster.ts';
@@ -29,7 +30,7 @@ export function readGradebook(
 ): Download {
   if (file === undefined)
     throw new GradingError(
-      `${platform} can only import its own gradebook. Download it and pass it with --roster.`,
+      msg`${platform} can only import its own gradebook. Download it and pass it with --roster.`,
     );
   const known = [...ROSTER_HEADERS, ...Object.values(columns).flat()];
   return { file, table: readTable(file, { known, encoding, setting: '--encoding' }) };
@@ -94,9 +95,9 @@ export class Gradebook {
           headers.filter((header) => plainHeader(shortTitle(header)) === plainHeader(column)),
         ].find((found) => found.length > 0) ?? [];
       if (own !== undefined && more.length === 0) return own;
-      if (own === undefined) throw columnMissing(`${this.file} has no column "${column}".`, headers);
+      if (own === undefined) throw columnMissing(msg`${this.file} has no column "${column}".`, headers);
       throw new GradingError(
-        `${this.file} has several columns "${column}". Use the full title, such as "${own}".`,
+        msg`${this.file} has several columns "${column}". Use the full title, such as "${own}".`,
       );
     }
     const { results, labs } = this.#input;
@@ -107,20 +108,20 @@ export class Gradebook {
       const chosen = possible.filter((header) => history.some((cell) => cell.column === keyOf(header)));
       const [own, ...more] = meant.length === 0 && labs === undefined ? chosen : meant;
       if (own !== undefined && more.length === 0) return own;
-      if (own === undefined) throw columnMissing(`${this.file} has no column for ${id}.`, possible);
+      if (own === undefined) throw columnMissing(msg`${this.file} has no column for ${id}.`, possible);
       throw new GradingError(
-        `Choose the column for ${id} with --column, among these: ${possible.join(', ')}.`,
+        msg`Choose the column for ${id} with --column, among these: ${possible.join(', ')}.`,
       );
     }
     const [only, ...others] = labs !== undefined && meant.length > 0 ? meant : possible;
-    if (only === undefined) throw columnMissing(`${this.file} has no assignment column.`, []);
+    if (only === undefined) throw columnMissing(msg`${this.file} has no assignment column.`, []);
     if (others.length > 0)
       throw new GradingError(
         `Choose the column for the points with --column. ${this.file} has several: ${possible.join(', ')}.`,
       );
     if (hasOnlyNames(shortTitle(only), results)) return only;
     const all = results.labs.map((lab) => lab.id).join(', ');
-    throw columnMissing(`${this.file} has no column for ${all}.`, possible);
+    throw columnMissing(msg`${this.file} has no column for ${all}.`, possible);
   }
 
   /** Parses the points possible. An empty text gives 0. */
@@ -128,7 +129,7 @@ export class Gradebook {
     const amount = text === '' ? 0 : parseAmount(text);
     if (amount !== undefined) return amount;
     throw new GradingError(
-      `${this.file} has "${text}" under ${column}. That isn't a number.${adviceOnAmount(text)}`,
+      msg`${this.file} has "${text}" under ${column}. That isn't a number.${adviceOnAmount(text)}`,
     );
   }
 }
@@ -138,9 +139,9 @@ function columnMissing(problem: string, others: readonly string[]): GradingError
   const choice =
     others.length === 0
       ? ''
-      : ` If the column has another name, choose it with --column: ${others.join(', ')}.`;
+      : msg` If the column has another name, choose it with --column: ${others.join(', ')}.`;
   return new GradingError(
-    `${problem} Create the assignment on your platform, and download the gradebook again.${choice}`,
+    msg`${problem} Create the assignment on your platform, and download the gradebook again.${choice}`,
   );
 }
 

@@ -1,4 +1,5 @@
 /* No export states a held grade. These functions find such grades, and name them for the teacher. */
+import { msg } from '@lockstep/sentences';
 import { fullName } from '../../formats/row-names.ts';
 import type { Hold } from '../../formats/holds.ts';
 import type { Results, SubmissionResult } from '../../formats/results.ts';
@@ -35,9 +36,10 @@ export function holdsOn({ holds = [] }: SubmissionResult, labs: readonly string[
 export function whyNoScore(row: SubmissionResult, speech: PageLocalizer | undefined): string | undefined {
   const members = row.members ?? [];
   const [doubt] = [row, ...members].flatMap(({ holds = [] }) => holds);
-  if (isHeld(row)) return joinSaid([`${fullName(row)} has no score to export.`, doubt?.text ?? ''], speech);
+  if (isHeld(row))
+    return joinSaid([msg`${fullName(row)} has no score to export.`, doubt?.text ?? ''], speech);
   if (members.every(({ points }) => points === row.points)) return undefined;
-  return `The members of ${fullName(row)} have their own points. Choose one of them with --student.`;
+  return msg`The members of ${fullName(row)} have their own points. Choose one of them with --student.`;
 }
 
 /** Names the students whose grades are held, with one line for each reason. */
@@ -48,7 +50,7 @@ export function notesOnHeld({ submissions }: Results, speech: PageLocalizer | un
     const line = id === 'missing' ? accept : undefined;
     const reason = (line === undefined ? text : undefined) ?? `${speech?.say(title) ?? title}.`;
     const step = line === undefined ? [] : [TO_GIVE_ZERO, line];
-    return joinSaid([`Held, and left out: ${students}.`, reason, advice, ...step], speech);
+    return joinSaid([msg`Held, and left out: ${students}.`, reason, advice, ...step], speech);
   });
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   ADVICE_TITLE,
   AWARDED,
@@ -37,7 +38,7 @@ export function onlyRow(
   if (only === undefined || others.length > 0) {
     const count = submissions.length;
     throw new GradingError(
-      `${format} takes one submission, but the results have ${count}. Choose one with --student.`,
+      msg`${format} takes one submission, but the results have ${count}. Choose one with --student.`,
     );
   }
   const [member, ...mates] = only.members ?? [];
@@ -130,7 +131,9 @@ export function explain(row: SubmissionResult, { lab, result, isHidden }: Report
 function byTeacher(override: TestResult['override']): string[] {
   if (override === undefined) return [];
   const { note } = override;
-  return [note === undefined ? 'Your teacher set these points.' : `Your teacher set these points: ${note}`];
+  return [
+    note === undefined ? 'Your teacher set these points.' : msg`Your teacher set these points: ${note}`,
+  ];
 }
 
 function explainShown(result: TestResult): string {
@@ -140,7 +143,9 @@ function explainShown(result: TestResult): string {
   const lines = [
     ...byTeacher(override),
     ...(failure === undefined ? [] : reportLines(failure)),
-    ...(failure === undefined || isSearch(result.id) ? [] : [`${passed} of ${runs + skipped} seeds passed.`]),
+    ...(failure === undefined || isSearch(result.id)
+      ? []
+      : [msg`${passed} of ${runs + skipped} seeds passed.`]),
     ...(failure?.stack === undefined ? [] : [failure.stack]),
     ...(note === undefined ? [] : [note]),
   ];
@@ -158,7 +163,7 @@ function explainHidden({ failure, note, override, passed, runs, skipped }: TestR
   if (note === AWARDED) byHand.push(note);
   if (failure === undefined) return byHand.join('\n');
   const when = failure.atMs === undefined ? '' : `, at ${formatMs(failure.atMs)}`;
-  return [...byHand, `${headline(failure)}${when}`, `${passed} of ${runs + skipped} seeds passed.`].join(
+  return [...byHand, `${headline(failure)}${when}`, msg`${passed} of ${runs + skipped} seeds passed.`].join(
     '\n',
   );
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { GradingError } from '../../formats/grading-error.ts';
 import { hold } from '../../formats/holds.ts';
@@ -12,7 +13,7 @@ export function selectLabs(results: Results, ids: readonly string[]): Results {
   const known = results.labs.map(({ id }) => id);
   const unknown = ids.find((id) => id !== ALL && !known.includes(id));
   if (unknown !== undefined)
-    throw new GradingError(`The results have no lab "${unknown}". They have ${known.join(', ')}.`);
+    throw new GradingError(msg`The results have no lab "${unknown}". They have ${known.join(', ')}.`);
   if (ids.includes(ALL) || known.every((id) => ids.includes(id))) return results;
   const hasOneDate = hasOneDueDate(results);
   return {

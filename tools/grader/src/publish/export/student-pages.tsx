@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { safeFolderName } from '@lockstep/runs';
 import { visibleLines, visibleText } from '@lockstep/test-harness/trace';
 import { strToU8, zipSync } from 'fflate/browser';
@@ -60,12 +61,12 @@ export function toStudentPages({ results, times, speech, wholeClass = results }:
     files.set(byHandPage(`member-${ids[i]}`), strToU8(renderStudentPage(results, member, speech, times)));
   if (files.size === 0)
     throw new GradingError(['There is no page to write.', ...notesOnHeld(results, speech)].join('\n'));
-  const ofMembers = `These group members have their own points, and a page in by-hand: ${ids.join(', ')}.`;
+  const ofMembers = msg`These group members have their own points, and a page in by-hand: ${ids.join(', ')}.`;
   const note = isForMoodle
-    ? `Moodle can't match a page to ${byHand.join(', ')}. Their pages are in the folder by-hand. ` +
-      'Add them as feedback files.'
-    : `Canvas can't attach a readable page to the uploads of ${byHand.join(', ')}. ` +
-      'Their pages are in the folder by-hand. Add them as comments in SpeedGrader.';
+    ? msg`Moodle can't match a page to ${byHand.join(', ')}. Their pages are in the folder by-hand. Add them as
+        feedback files.`
+    : msg`Canvas can't attach a readable page to the uploads of ${byHand.join(', ')}. Their pages are in the
+        folder by-hand. Add them as comments in SpeedGrader.`;
   return {
     content: zipSync(Object.fromEntries(files), { mtime: EPOCH }),
     notes: [...(byHand.length === 0 ? [] : [note]), ...(members.length === 0 ? [] : [ofMembers])],
@@ -128,7 +129,7 @@ function factsOf(results: Results, row: SubmissionResult, times: Times | undefin
   // A group's upload has the name and the id of the member who handed it in.
   const isGroup = (results.submissions.find(({ name }) => name === row.name)?.students?.length ?? 0) > 1;
   return [
-    ...(upload === undefined || isGroup ? [] : [`Graded upload: ${upload}`]),
+    ...(upload === undefined || isGroup ? [] : [msg`Graded upload: ${upload}`]),
     ...describeCommit(row),
     ...describeHandedIn(row, results),
     ...describeDue(results),

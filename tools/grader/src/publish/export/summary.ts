@@ -1,5 +1,6 @@
 /* What a student reads about their settled total. */
-import { count, describeCeiling, describeDeduction, shortPoints } from '@lockstep/runs';
+import { describeCeiling, describeDeduction, shortPoints } from '@lockstep/runs';
+import { msg, pluralize } from '@lockstep/sentences';
 import { nameOfItem } from '../../settings/manual-items.ts';
 import type { LabResult, ManualResult, SubmissionResult } from '../../formats/results.ts';
 import { describeCappedPoints } from '../../settle/apply-ceiling.ts';
@@ -14,7 +15,7 @@ export function summaryOf(row: SubmissionResult): string {
       'Your own points are in the gradebook.',
       ...row.labs.flatMap(whyNotRun),
     ].join('\n');
-  const total = `${shortPoints(row.points)} of ${shortPoints(row.possible)} points`;
+  const total = msg`${shortPoints(row.points)} of ${shortPoints(row.possible)} points`;
   return [total, ...circumstancesOf(row, true)].join('\n');
 }
 
@@ -24,7 +25,8 @@ export function circumstancesOf(row: SubmissionResult, withPoints = false): stri
   // No penalty applies to an overridden total, so a sentence about one would state a second score.
   if (override !== undefined) {
     const { note } = override;
-    const line = note === undefined ? 'Your teacher set the total.' : `Your teacher set the total: ${note}`;
+    const line =
+      note === undefined ? 'Your teacher set the total.' : msg`Your teacher set the total: ${note}`;
     return [line, ...describeDaysLeft(row)];
   }
   return [
@@ -42,8 +44,10 @@ export function circumstancesOf(row: SubmissionResult, withPoints = false): stri
       ? []
       : [
           row.termLateDays?.unit
-            ? `This used ${late.termDays} of your late hours for the term, which leaves ${late.termDaysLeft ?? 0}.`
-            : `This used ${late.termDays} of your late days for the term, which leaves ${late.termDaysLeft ?? 0}.`,
+            ? msg`This used ${late.termDays} of your late hours for the term, which leaves
+                ${late.termDaysLeft ?? 0}.`
+            : msg`This used ${late.termDays} of your late days for the term, which leaves
+                ${late.termDaysLeft ?? 0}.`,
         ]),
     ...describeDaysLeft(row),
   ];
@@ -56,19 +60,19 @@ function whyNotRun({ lab, reason }: LabResult): string[] {
 function describeItem(item: ManualResult): string[] {
   const [name, points, possible] = [nameOfItem(item), shortPoints(item.points), shortPoints(item.possible)];
   if (item.isPending)
-    return [`Up to ${possible} points for ${name} come on top of the tests. Your teacher gives them.`];
+    return [msg`Up to ${possible} points for ${name} come on top of the tests. Your teacher gives them.`];
   if (item.override === undefined) return [];
   const { note } = item.override;
   return [
-    `Your teacher gave you ${points} of ${possible} points for ${name}.`,
-    ...(note === undefined ? [] : [`Your teacher's note on ${name}: ${note}`]),
+    msg`Your teacher gave you ${points} of ${possible} points for ${name}.`,
+    ...(note === undefined ? [] : [msg`Your teacher's note on ${name}: ${note}`]),
   ];
 }
 
 function describeOverride({ lab, override }: LabResult): string[] {
   if (override === undefined) return [];
-  if (override.note === undefined) return [`Your teacher set the points for ${lab}.`];
-  return [`Your teacher set the points for ${lab}: ${override.note}`];
+  if (override.note === undefined) return [msg`Your teacher set the points for ${lab}.`];
+  return [msg`Your teacher set the points for ${lab}: ${override.note}`];
 }
 
 function describeLate(
@@ -76,6 +80,6 @@ function describeLate(
   withPoints: boolean,
 ): string {
   const whole = withPoints ? `${shortPoints(before)} points` : 'the points';
-  const late = hours === undefined ? count(days, 'late day') : count(hours, 'late hour');
+  const late = hours === undefined ? pluralize(days, 'late day') : pluralize(hours, 'late hour');
   return `${late}: you keep ${shortPoints(factor * 100)} % of ${whole}.`;
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { randomInt, randomUUID } from 'node:crypto';
 import {
   existsSync,
@@ -61,7 +62,7 @@ export async function lockFolder(
     if (signal?.aborted === true) return undefined;
     // The first attempt may have failed only because another process tried at the same time.
     if (attempt === 2)
-      onWait?.(`Waiting for another grading (${holder}) that is writing to the same folder.`);
+      onWait?.(msg`Waiting for another grading (${holder}) that is writing to the same folder.`);
     await sleep(randomInt(RETRY_MS.least, RETRY_MS.most));
   }
 }
@@ -77,7 +78,7 @@ function create(folder: string, name: string): void {
 }
 
 function unwritable(folder: string, error: unknown): GradingError {
-  return new GradingError(`The results cannot be written to ${folder}: ${(error as Error).message}`);
+  return new GradingError(msg`The results cannot be written to ${folder}: ${(error as Error).message}`);
 }
 
 /** Describes another live process that holds or wants the lock. Deletes the files of dead processes. */
@@ -126,8 +127,8 @@ function hold(folder: string, name: string, isNewFolder: boolean): FolderLock {
       if (error === undefined) return;
       if (error.code !== 'ENOENT') throw unwritable(folder, error);
       throw new GradingError(
-        `Another grading took over ${folder} while this one was paused, so these results weren't saved. ` +
-          'Run the command again; it reuses the finished runs.',
+        msg`Another grading took over ${folder} while this one was paused, so these results weren't saved.
+            Run the command again; it reuses the finished runs.`,
       );
     },
     release() {

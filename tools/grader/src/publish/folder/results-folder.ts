@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { copyWhole, writeFolder, writeWhole } from '@lockstep/files';
 import { safeFolderName, toJson } from '@lockstep/runs';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
@@ -168,7 +169,7 @@ export class ResultsFolder {
       writeWhole(join(this.path, RESULTS), toJson(results), PRIVATE);
       this.unfinished.end();
     } catch (error) {
-      throw new GradingError(`The results cannot be written to ${this.path}: ${(error as Error).message}`);
+      throw new GradingError(msg`The results cannot be written to ${this.path}: ${(error as Error).message}`);
     }
   }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { byName, DATA_RACE, shortPoints, sum } from '@lockstep/runs';
 import { headline } from '@lockstep/test-harness/trace';
 import { isSameRow } from '../../formats/merge-rows.ts';
@@ -117,7 +118,7 @@ function causesOf(before: SubmissionResult, after: SubmissionResult): string[] {
   const causes = after.labs.flatMap((lab) => {
     const old = before.labs.find((one) => one.lab === lab.lab);
     return old === undefined
-      ? [`${lab.lab} was not graded before`]
+      ? [msg`${lab.lab} was not graded before`]
       : [
           ...labCauses(old, lab),
           ...deductionCauses(old, lab),
@@ -147,7 +148,7 @@ function overrideCauses(before: LabResult, after: LabResult): string[] {
   if (isSame(before.points, after.points)) return [];
   const change = `${after.lab}: ${formatPoints(before.points)} → ${formatPoints(after.points)}`;
   if (after.override !== undefined) return [`${change}, by hand: ${after.override.reason}`];
-  return before.override === undefined ? [] : [`${change}, no longer overridden`];
+  return before.override === undefined ? [] : [msg`${change}, no longer overridden`];
 }
 
 function manualCauses({ manual: before = [] }: LabResult, { manual: after = [] }: LabResult): string[] {
@@ -162,24 +163,24 @@ function deductionCauses(before: LabResult, after: LabResult): string[] {
   const total = ({ deductions = [] }: LabResult): string =>
     formatPoints(sum(deductions.map((one) => one.points)));
   const [old, now] = [total(before), total(after)];
-  return old === now ? [] : [`safety deductions in ${after.lab}: ${old} → ${now}`];
+  return old === now ? [] : [msg`safety deductions in ${after.lab}: ${old} → ${now}`];
 }
 
 function ceilingCauses({ ceiling: before }: LabResult, { lab, ceiling: after }: LabResult): string[] {
   if (before?.percent === after?.percent) return [];
   return [
     after === undefined
-      ? `${lab} is no longer capped`
+      ? msg`${lab} is no longer capped`
       : after.property === DATA_RACE
-        ? `${lab} is capped at ${after.percent} % for a data race`
-        : `${lab} is capped at ${after.percent} % for a safety violation`,
+        ? msg`${lab} is capped at ${after.percent} % for a data race`
+        : msg`${lab} is capped at ${after.percent} % for a safety violation`,
   ];
 }
 
 function labCauses(before: LabResult, after: LabResult): string[] {
   if (before.status !== after.status) {
     if (before.needsReview && after.needsReview) return [];
-    const change = `${after.lab} is now ${after.status} (before: ${before.status})`;
+    const change = msg`${after.lab} is now ${after.status} (before: ${before.status})`;
     // The former reason would read as if it still held.
     return [after.reason === undefined ? change : `${change}: ${after.reason.split('\n')[0] ?? ''}`];
   }
@@ -191,9 +192,9 @@ function labCauses(before: LabResult, after: LabResult): string[] {
   });
   const [old, now] = [before.dialect?.edition, after.dialect?.edition];
   if (old !== undefined && now !== undefined && old !== now)
-    causes.unshift(`${after.lab}: graded by MIT's labs of ${now} instead of ${old}`);
+    causes.unshift(msg`${after.lab}: graded by MIT's labs of ${now} instead of ${old}`);
   const isOther = before.hash !== undefined && after.hash !== undefined && before.hash !== after.hash;
-  return isOther ? [`${after.lab}: the code changed`, ...causes] : causes;
+  return isOther ? [msg`${after.lab}: the code changed`, ...causes] : causes;
 }
 
 function testCause(
@@ -203,7 +204,7 @@ function testCause(
 ): string | undefined {
   // A test without points can change a grade only by failing.
   const matters = ({ possible, status }: TestResult): boolean => possible > 0 || status !== 'pass';
-  if (after === undefined) return before && matters(before) ? `${id} no longer counts` : undefined;
+  if (after === undefined) return before && matters(before) ? msg`${id} no longer counts` : undefined;
   if (before === undefined) {
     if (!matters(after)) return undefined;
     if (after.possible === 0) return `${id} is new, and didn't pass`;
@@ -213,7 +214,7 @@ function testCause(
   if (isSame(before.points / before.possible, after.points / after.possible)) return RESCALED;
   const change = `${id}: ${formatPoints(before.points)} → ${formatPoints(after.points)}`;
   if (after.override !== undefined) return `${change}, by hand: ${after.override.reason}`;
-  if (before.override !== undefined) return `${change}, no longer overridden`;
+  if (before.override !== undefined) return msg`${change}, no longer overridden`;
   if (before.possible !== after.possible)
     return `${change}, now worth ${formatPoints(after.possible)} instead of ${formatPoints(before.possible)}`;
   const seeds = (test: TestResult): string => `${test.passed} of ${test.runs + test.skipped}`;

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { VNode } from 'preact';
 import { say, formatPoints } from './language.ts';
 
@@ -29,7 +30,7 @@ export function Distribution({ earned }: { readonly earned: readonly EarnedPoint
       <figcaption>
         {say('Mean')} <strong>{formatPoints(mean)}</strong>, {say('median')}{' '}
         <strong>{formatPoints(median)}</strong>{' '}
-        {say(`of ${formatPoints(possible)} points; ${earned.length} whose tests ran`)}
+        {say(msg`of ${formatPoints(possible)} points; ${earned.length} whose tests ran`)}
       </figcaption>
       <ol>
         {counts.map((count, i) => (

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { VNode } from 'preact';
 import type { LabResult, Results } from '../../formats/results.ts';
 import { outOf, say } from './language.ts';
@@ -56,7 +57,7 @@ export function HardestTests({
       </ol>
       {rest > 0 && (
         <p class="soft">
-          {say(rest === 1 ? 'One more test has failures.' : `${rest} more tests have failures.`)}
+          {say(rest === 1 ? 'One more test has failures.' : msg`${rest} more tests have failures.`)}
         </p>
       )}
     </>

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import {
   ADVICE_TITLE,
   describeAdvice,
@@ -45,7 +46,7 @@ export function LabRemarks({ result }: { readonly result: LabResult }): VNode {
       {dialect !== undefined && (
         <p class="soft">
           {say(
-            `Written in Go, for MIT's interface of ${dialect.edition}. The compiler was ${dialect.compiler}.`,
+            msg`Written in Go, for MIT's interface of ${dialect.edition}. The compiler was ${dialect.compiler}.`,
           )}
         </p>
       )}

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
 import type { Sentence } from '@lockstep/test-harness/trace';
 import type { RunView } from '@lockstep/viewer';
@@ -54,7 +55,7 @@ export function formatPoints(points: number): string {
 /** Says what a test's failure cost, apart from any deduction or ceiling. */
 export function describeCost({ points, possible }: Pick<TestResult, 'points' | 'possible'>): string {
   const lost = shortPoints(shortPoints(possible) - shortPoints(points));
-  return lost > 0 ? `lost ${lost} of ${formatPoints(possible)} points` : 'lost no points';
+  return lost > 0 ? msg`lost ${lost} of ${formatPoints(possible)} points` : 'lost no points';
 }
 
 /** The names of a submission's students, if any are known. */
@@ -75,14 +76,14 @@ export function anchorOf(name: string): string {
 
 /** Names the commit that was graded, if the settings chose one. */
 export function describeCommit({ commit }: SubmissionResult): string[] {
-  return commit === undefined ? [] : [`The graded commit is ${commit.id.slice(0, 12)}.`];
+  return commit === undefined ? [] : [msg`The graded commit is ${commit.id.slice(0, 12)}.`];
 }
 
 /** Says when the work was handed in, in the course's time zone, if that is known. */
 export function describeHandedIn({ handedInAt = '' }: SubmissionResult, results?: Results): string[] {
   const [due] = (results?.labs ?? []).flatMap(({ latePolicy }) => dueInText(latePolicy) ?? []);
   const ms = Date.parse(handedInAt);
-  return Number.isNaN(ms) ? [] : [`Handed in at ${formatTime(ms, due?.zone)}.`];
+  return Number.isNaN(ms) ? [] : [msg`Handed in at ${formatTime(ms, due?.zone)}.`];
 }
 
 /** Says when each lab was due. Results don't store a student's own deadline. */
@@ -92,9 +93,9 @@ export function describeDue({ labs, assignment }: Results): string[] {
     if (due === undefined) return [];
     const name = assignment ?? id;
     return [
-      `Without an extension, ${name} was due at ${formatTime(due.dueMs, due.zone)}.`,
+      msg`Without an extension, ${name} was due at ${formatTime(due.dueMs, due.zone)}.`,
       ...(deductorInText(latePolicy) === 'platform'
-        ? [`These points for ${name} are before any late penalty. The gradebook deducts that.`]
+        ? [msg`These points for ${name} are before any late penalty. The gradebook deducts that.`]
         : []),
     ];
   });

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { describeFailure, visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
@@ -220,7 +221,7 @@ function tagsOf({ labs, ...total }: SubmissionResult, result: LabResult | undefi
     ...(result?.dialect === undefined ? [] : [`Go ${result.dialect.edition}`]),
     ...((result?.raceCheck?.races.length ?? 0) === 0 ? [] : ['data race']),
     ...(result?.deductions === undefined ? [] : ['safety deduction']),
-    ...(result?.ceiling === undefined ? [] : [`capped at ${result.ceiling.percent} %`]),
+    ...(result?.ceiling === undefined ? [] : [msg`capped at ${result.ceiling.percent} %`]),
     ...(late === undefined ? [] : [lateLabel(late)]),
     ...(overrides.some((one) => one !== undefined) ? ['override'] : []),
     ...(otherNotes(total).length === 0 && result?.warnings === undefined ? [] : ['see note']),
@@ -281,7 +282,7 @@ function Cell({ test, result, isFirst }: CellProps): VNode {
     );
   }
   const failure = score.failure && forTeacher(score.failure);
-  const share = `${say(`${score.passed} of ${score.runs + score.skipped} seeds`)}, ${formatInterval(score.interval)}`;
+  const share = `${say(msg`${score.passed} of ${score.runs + score.skipped} seeds`)}, ${formatInterval(score.interval)}`;
   const report = failure && describeFailure({ verdict: failure, seed: failure.seed }, say);
   const title = report === undefined ? share : `${share}. ${report.name}: ${report.summary}`;
   const text = cellText(score);

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import type { SubmissionResult } from '../../formats/results.ts';
@@ -69,9 +70,9 @@ export function renderAnswers(sheets: readonly Sheet[], speech?: PageLocalizer):
                   {question.evidence && <p>{visibleText(question.evidence.about)}</p>}
                   <p>{visibleText(question.answer)}</p>
                   <p class="soft">
-                    <a href={encodeURI(question.page)}>{say(`The failing run of ${question.test}`)}</a>
+                    <a href={encodeURI(question.page)}>{say(msg`The failing run of ${question.test}`)}</a>
                     {question.evidence &&
-                      ` · ${say(`${question.evidence.passed} of ${question.evidence.tried} sampled tests still pass`)}`}
+                      ` · ${say(msg`${question.evidence.passed} of ${question.evidence.tried} sampled tests still pass`)}`}
                   </p>
                 </div>
               </>
@@ -92,8 +93,10 @@ function Asked({ question, number }: { readonly question: Question; readonly num
       <h3>
         {number}.{' '}
         {from === to
-          ? say(`Most tests pass without line ${from}. Which sequence of events would go wrong?`)
-          : say(`Most tests pass without lines ${from} to ${to}. Which sequence of events would go wrong?`)}
+          ? say(msg`Most tests pass without line ${from}. Which sequence of events would go wrong?`)
+          : say(
+              msg`Most tests pass without lines ${from} to ${to}. Which sequence of events would go wrong?`,
+            )}
       </h3>
       <p class="soft">
         {lab}: {visibleText(file)}

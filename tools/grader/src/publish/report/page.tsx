@@ -1,4 +1,4 @@
-import { count } from '@lockstep/runs';
+import { msg, pluralize } from '@lockstep/sentences';
 import type { VNode } from 'preact';
 import { isAbsent } from '../../formats/merge-rows.ts';
 import type { Results, SubmissionResult, Times } from '../../formats/results.ts';
@@ -31,7 +31,7 @@ export function renderReport(
 ): string {
   return renderInLanguage(speech, () =>
     renderDocument(
-      say(`Lockstep report: ${titlesOf(results)}`),
+      say(msg`Lockstep report: ${titlesOf(results)}`),
       <Report results={results} times={times} all={all} similarity={similarity} />,
       { script: SCRIPT },
     ),
@@ -53,7 +53,7 @@ function Report({ results, times, all, similarity }: ReportProps): VNode {
       <h1>{titlesOf(results)}</h1>
       <p class="soft">
         {say(
-          `${countSubmissions(results.submissions)}, graded with ${count(results.seeds, 'seed')} per test`,
+          msg`${countSubmissions(results.submissions)}, graded with ${pluralize(results.seeds, 'seed')} per test`,
         )}
       </p>
       {describeRemedies(results).map((line) => (
@@ -64,7 +64,7 @@ function Report({ results, times, all, similarity }: ReportProps): VNode {
       <Distribution earned={results.submissions.filter(hasRun)} />
       {results.labs.map((lab) => (
         <>
-          <h2>{say(results.labs.length > 1 ? `${lab.title}: hardest tests` : 'Hardest tests')}</h2>
+          <h2>{say(results.labs.length > 1 ? msg`${lab.title}: hardest tests` : 'Hardest tests')}</h2>
           {bySuite(results, lab).map((suite) => (
             <HardestTests {...suite} />
           ))}
@@ -108,8 +108,8 @@ function hasRun({ labs }: SubmissionResult): boolean {
 /** The roster adds a row for each student who has handed in nothing. */
 function countSubmissions(rows: readonly SubmissionResult[]): string {
   const absent = rows.filter(isAbsent).length;
-  const present = count(rows.length - absent, 'submission');
-  return absent === 0 ? present : `${present} and ${count(absent, 'student')} without one`;
+  const present = pluralize(rows.length - absent, 'submission');
+  return absent === 0 ? present : msg`${present} and ${pluralize(absent, 'student')} without one`;
 }
 
 interface HowToReadProps {
@@ -142,13 +142,13 @@ function explanationOf({
   credit,
   untilDecided,
 }: Results): string[] {
-  const used = count(seeds, hasSecretSeeds ? 'secret seed' : 'seed');
+  const used = pluralize(seeds, hasSecretSeeds ? 'secret seed' : 'seed');
   const tests = submissions.flatMap(({ labs }) => labs).flatMap((lab) => lab.tests);
   const hasLinks = !hasSecretSeeds || tests.some(({ failure }) => failure?.artefact ?? failure?.privateRun);
   const link = hasLinks ? ' and links to a failing run' : '';
   return [
-    `${countSubmissions(submissions)}, graded with ${used} per test on Node ${nodeMajor}.`,
-    `The grader was Lockstep ${lockstepVersion}.`,
+    msg`${countSubmissions(submissions)}, graded with ${used} per test on Node ${nodeMajor}.`,
+    msg`The grader was Lockstep ${lockstepVersion}.`,
     CREDIT[credit],
     `A cell shows how many seeds passed${link}. “–” means not implemented. “n/r” means that all runs passed but ` +
       'missed the situation under test.',
@@ -170,7 +170,7 @@ function hasTestOverride({ labs }: SubmissionResult): boolean {
 function SoFar({ done, all }: { readonly done: number; readonly all: number }): VNode {
   return (
     <div class="failure odd">
-      <p>{say(`${done} of ${all} submissions are graded so far. Reload this page to see more.`)}</p>
+      <p>{say(msg`${done} of ${all} submissions are graded so far. Reload this page to see more.`)}</p>
     </div>
   );
 }
@@ -207,7 +207,8 @@ function Walls({ walls }: { readonly walls: readonly string[] }): VNode {
       {walls.length === 0
         ? say('This machine had no operating-system sandbox.')
         : say(
-            `The operating system added ${walls.map((wall) => `${wall} (${say(WALLS[wall] ?? '')})`).join('; ')}.`,
+            msg`The operating system added
+                ${walls.map((wall) => `${wall} (${say(WALLS[wall] ?? '')})`).join('; ')}.`,
           )}
     </p>
   );

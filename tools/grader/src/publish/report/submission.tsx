@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { describeCeiling, describeDeduction } from '@lockstep/runs';
 import { formatMs } from '@lockstep/test-harness/text';
 import { visibleText } from '@lockstep/test-harness/trace';
@@ -71,7 +72,7 @@ function Scores({ results, submission }: RowProps): VNode {
           </span>
           {submission.status === 'not-graded'
             ? say('held')
-            : say(`${formatPoints(submission.points)} of ${formatPoints(submission.possible)} points`)}
+            : say(msg`${formatPoints(submission.points)} of ${formatPoints(submission.possible)} points`)}
         </span>
       </header>
       {arithmetic !== '' && <p class="arithmetic">{arithmetic}</p>}
@@ -129,15 +130,15 @@ function describeOverride(
   points: number,
   { earned, reason }: NonNullable<TestResult['override']>,
 ): string {
-  return `Override: ${what} gets ${formatPoints(points)} instead of ${formatPoints(earned)} points (${reason}).`;
+  return msg`Override: ${what} gets ${formatPoints(points)} instead of ${formatPoints(earned)} points (${reason}).`;
 }
 
 function describeItem(item: ManualResult): string {
   const [name, points, possible] = [nameOfItem(item), formatPoints(item.points), formatPoints(item.possible)];
   const { reason = '' } = item.override ?? {};
   return reason === ''
-    ? `The item ${name} gets ${points} of ${possible} points.`
-    : `The item ${name} gets ${points} of ${possible} points (${reason}).`;
+    ? msg`The item ${name} gets ${points} of ${possible} points.`
+    : msg`The item ${name} gets ${points} of ${possible} points (${reason}).`;
 }
 
 function LabSection({
@@ -267,12 +268,12 @@ function Kind({ kind }: { readonly kind: string }): VNode | null {
 
 function FailedTest({ test }: { readonly test: TestResult }): VNode {
   const artefact = test.failure && forTeacher(test.failure).artefact;
-  const seeds = say(`${test.passed} of ${test.runs + test.skipped} seeds`);
+  const seeds = say(msg`${test.passed} of ${test.runs + test.skipped} seeds`);
   const share = `${seeds}, ${formatInterval(test.interval)}`;
   return (
     <li>
       {artefact === undefined ? test.id : <a href={pageOf(artefact)}>{test.id}</a>}{' '}
-      {isSearch(test.id) ? say(`found in run ${test.runs}`) : share}; {say(describeCost(test))}
+      {isSearch(test.id) ? say(msg`found in run ${test.runs}`) : share}; {say(describeCost(test))}
     </li>
   );
 }

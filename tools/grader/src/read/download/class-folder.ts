@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { readLimited } from '@lockstep/files';
 import { UNREADABLE_WORK } from '@lockstep/runs';
 import { readdirSync, existsSync, type Dirent } from 'node:fs';
@@ -185,20 +186,20 @@ function problemOf({ exports, folders, archives, files, typed, others }: Pile): 
   if (new Set(exports.map(({ person, attempt }) => (attempt === undefined ? person : ''))).size > 1) {
     const all = list([...everything, ...typed, ...others]);
     return several(
-      `These files have the same id but different names: ${all}. Remove those that aren't this student's.`,
+      msg`These files have the same id but different names: ${all}. Remove those that aren't this student's.`,
     );
   }
   const twice = files.entries().find(([, paths]) => paths.length > 1);
   if (twice !== undefined) {
     const [file, paths] = twice;
     return several(
-      `This student has more than one ${show(file)}: ${list(paths)}. Delete all but the right one.`,
+      msg`This student has more than one ${show(file)}: ${list(paths)}. Delete all but the right one.`,
     );
   }
   const hasCode = files.keys().some((file) => /\.(m?ts|go)$/.test(file));
   if (folders.length + archives.length > (hasCode ? 0 : 1)) {
     return several(
-      `This student has more than one submission: ${list(everything)}. Delete all but the right one.`,
+      msg`This student has more than one submission: ${list(everything)}. Delete all but the right one.`,
     );
   }
   return everything.length > 0 ? {} : { problem: whyUnreadable(typed, others) };
@@ -210,14 +211,10 @@ function several(problem: string): Problem {
 
 function whyUnreadable(typed: readonly string[], others: readonly string[]): string {
   if (others.length === 0)
-    return (
-      `The student typed in text or a link instead of uploading a file: ${list(typed)}. Only files can be ` +
-      'graded.'
-    );
-  return (
-    'Only TypeScript files, Go files and zip or tar archives can be graded. This student handed in ' +
-    `${list([...typed, ...others])}.`
-  );
+    return msg`The student typed in text or a link instead of uploading a file: ${list(typed)}. Only files can be
+          graded.`;
+  return msg`Only TypeScript files, Go files and zip or tar archives can be graded. This student handed in
+        ${list([...typed, ...others])}.`;
 }
 
 /** Notes which files were ignored or renamed. */
@@ -234,7 +231,7 @@ function remarksOn(
   }
   const hasFiles = pile.folders.length + pile.archives.length + pile.files.size > 0;
   const typed = pile.typed.filter((path) => hasText(path));
-  if (hasFiles && typed.length > 0) notes.push(`Typed text was ignored: ${list(typed)}.`);
+  if (hasFiles && typed.length > 0) notes.push(msg`Typed text was ignored: ${list(typed)}.`);
   const unreadable = hasFiles ? pile.others.filter((path) => UNREADABLE_WORK.test(path)) : [];
   const ignored = remarksOnIgnored(unreadable.map((path) => basename(path)));
   return { notes: [...notes, ...ignored.notes], routineNotes, holds: ignored.holds };
@@ -326,7 +323,7 @@ function isResults(folder: string): boolean {
 function doubtOnUnlisted(name: ExportName | undefined): Hold[] {
   const { metadata } = downloadOf(name?.platform);
   if (metadata === undefined) return [];
-  const text = `${metadata.file} is unreadable or doesn't list this submission.`;
+  const text = msg`${metadata.file} is unreadable or doesn't list this submission.`;
   return [hold('unclear-owner', text, 'Export the submissions again.')];
 }
 

@@ -1,4 +1,5 @@
 /* Some versions of unzip write names that aren't UTF-8. Read as text, such a name opens no file. */
+import { msg } from '@lockstep/sentences';
 import { ARCHIVE_NAME, INGEST_LIMITS, isIgnored, show } from '@lockstep/test-harness/load';
 import { isUtf8 } from 'node:buffer';
 import { readdirSync, type Dirent } from 'node:fs';
@@ -11,8 +12,9 @@ export function refuseGarbledNames(folder: string): void {
   const garbled = readdirSync(folder, 'buffer').find((name) => !isUtf8(name));
   if (garbled === undefined) return;
   throw new GradingError(
-    `${relative(process.cwd(), folder) || '.'} has names that aren't UTF-8, such as ${show(garbled.toString())}. ` +
-      "Some versions of unzip garble them. Grade the platform's zip itself, or rename these files.",
+    msg`${relative(process.cwd(), folder) || '.'} has names that aren't UTF-8, such as
+        ${show(garbled.toString())}. Some versions of unzip garble them. Grade the platform's zip itself, or
+        rename these files.`,
   );
 }
 
@@ -23,7 +25,7 @@ export function doubtOnGarbledWork(folders: readonly string[]): Hold[] {
   return [
     hold(
       'unreadable',
-      `${show(name)} can't be read, because its name isn't UTF-8.`,
+      msg`${show(name)} can't be read, because its name isn't UTF-8.`,
       "Grade the platform's zip itself, or rename it.",
     ),
   ];

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { show } from '@lockstep/test-harness/load';
 import { aboutUploads, hold, type Hold } from '../../formats/holds.ts';
 
@@ -10,7 +11,7 @@ export interface Remarks {
 /** Describes unreadable files next to work that is graded. JavaScript is the compiler's output, so it holds nothing. */
 export function remarksOnIgnored(files: readonly string[]): Remarks {
   const textOf = (file: string): string =>
-    `${show(file)} was ignored: it isn't TypeScript, a zip or a tar archive.`;
+    msg`${show(file)} was ignored: it isn't TypeScript, a zip or a tar archive.`;
   const isCompiled = (file: string): boolean => /\.[mc]?js$/i.test(file);
   return {
     notes: files.filter(isCompiled).map(textOf),

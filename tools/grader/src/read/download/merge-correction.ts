@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { isInOtherLanguage, locateEntry, ownLayersOf } from '@lockstep/runs';
 import { basename, posix } from 'node:path';
 import { othersAfter, overlayFiles, Refusal, show, type Sources } from '@lockstep/test-harness/load';
@@ -90,7 +91,7 @@ function replaceHelpers(
     if (target === undefined) unplaced.push([path, text]);
     else if (other !== undefined) {
       const candidates = `${show(target)} or ${show(other)}`;
-      return { problem: `${show(path)} could replace ${candidates}. Ask for the whole submission.` };
+      return { problem: msg`${show(path)} could replace ${candidates}. Ask for the whole submission.` };
     } else {
       files.set(target, text);
       folder ??= posix.dirname(target);
@@ -100,9 +101,8 @@ function replaceHelpers(
     const entries = labs.map(({ entry }) => entry).join(' or ');
     const names = unplaced.slice(0, 3).map(([path]) => show(path));
     return {
-      problem:
-        `There is no ${entries} in the correction, and the student's submission has no file like ` +
-        `${names.join(', ')}. Ask for the whole submission.`,
+      problem: msg`There is no ${entries} in the correction, and the student's submission has no file like
+            ${names.join(', ')}. Ask for the whole submission.`,
     };
   }
   for (const [path, text] of unplaced) files.set(posix.join(folder, path), text);

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { COURSE, UNREADABLE_WORK, workFolder } from '@lockstep/runs';
 import { show, type Sources } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -51,7 +52,7 @@ export function otherVersions(lab: LabInfo, sources: Sources, graded: string): O
     const problem = `There is more than one ${lab.entry}: ${show(graded)}, ${names}. Delete all but the right one.`;
     return { problem };
   }
-  return { doubt: `${show(graded)} was graded, but the submission also has ${names}.` };
+  return { doubt: msg`${show(graded)} was graded, but the submission also has ${names}.` };
 }
 
 /** What people add to the name of a copy: `raft (1).ts`, `raft_v2.ts`, `raft-final.zip`. */

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { writeFolder, writeWhole } from '@lockstep/files';
 import { isInOtherLanguage, locateEntry, safeFolderName, toJson, type Engine } from '@lockstep/runs';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
@@ -139,7 +140,8 @@ export class Replacements {
       row?.labs.some(({ lab, status }) => lab === id && status === 'graded'),
     );
     const unusable = (problem: string, submission = sent): Correction => {
-      if (graded.length > 0) throw new GradingError(`The results of ${sent.name} are unchanged. ${problem}`);
+      if (graded.length > 0)
+        throw new GradingError(msg`The results of ${sent.name} are unchanged. ${problem}`);
       return { submission, keep: () => undefined };
     };
     if (sent.problem !== undefined) return unusable(sent.problem);
@@ -155,8 +157,8 @@ export class Replacements {
     const lost = graded.find((lab) => !hasEntry(lab, merged.sources));
     if (lost !== undefined) {
       return unusable(
-        `There is no ${lost.entry} in ${show(file)}, and the earlier submission can no longer be read. ` +
-          'Ask for the whole submission.',
+        msg`There is no ${lost.entry} in ${show(file)}, and the earlier submission can no longer be read. Ask
+            for the whole submission.`,
       );
     }
     const record: Replacement = {
@@ -236,8 +238,9 @@ export class Replacements {
         : [
             hold(
               'several-submissions',
-              `The submission in the class folder is newer than ${show(file)}.`,
-              `To grade the submission, delete replacements/${safeFolderName(record.folder)} from the results folder.`,
+              msg`The submission in the class folder is newer than ${show(file)}.`,
+              msg`To grade the submission, delete replacements/${safeFolderName(record.folder)} from the
+                  results folder.`,
             ),
           ];
     holds.push(...this.#passedOver(record));
@@ -247,8 +250,9 @@ export class Replacements {
     const note =
       entries === ''
         ? noteOn(record.folder, record.file)
-        : `The code of ${entries} in the class folder has changed since the correction ${show(file)} was graded, so ` +
-          'the newer submission counts. To use the correction instead, grade it again with --student.';
+        : msg`The code of ${entries} in the class folder has changed since the correction ${show(file)} was
+            graded, so the newer submission counts. To use the correction instead, grade it again with
+            --student.`;
     const stored = await this.#stored(engine, record);
     const merged = stored === undefined ? sources : this.#withUntouchedLabs(sources, stored, replaces);
     return {
@@ -271,7 +275,7 @@ export class Replacements {
       .map(({ file, labs }) =>
         hold(
           'several-submissions',
-          `The correction ${show(file)} for ${labs.join(', ')} wasn't used.`,
+          msg`The correction ${show(file)} for ${labs.join(', ')} wasn't used.`,
           'Grade the correction again with --student.',
         ),
       );
@@ -385,10 +389,8 @@ function modifiedAt(path: string): number {
 /** The note on a row whose code came from a correction. */
 export function noteOn(name: string, file: string): string {
   const folder = safeFolderName(name);
-  return (
-    `${show(file)} was graded in place of the student's submission. To undo this, delete ` +
-    `replacements/${folder} from the results folder.`
-  );
+  return msg`${show(file)} was graded in place of the student's submission. To undo this, delete
+        replacements/${folder} from the results folder.`;
 }
 
 /** The path of a submission, or of its first file. */

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { byName, isGoWorkFolder, languageOf, locateEntry, workFolder, type Engine } from '@lockstep/runs';
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
@@ -44,7 +45,7 @@ export async function findSubmissions(
   if (graded.length === 0 || submissions.length === 0) {
     const entries = wanted.map(({ entry }) => entry).join(' or ');
     throw new NothingToGrade(
-      `There is no submission in ${paths.join(', ')}: no folder or archive there contains ${entries}.`,
+      msg`There is no submission in ${paths.join(', ')}: no folder or archive there contains ${entries}.`,
     );
   }
   return { submissions, labs: graded };
@@ -69,7 +70,7 @@ async function labsHandedIn(
     if (found.size === 0) begun ??= labs.find((lab) => language?.hasBegun(lab, read.sources));
   }
   if (found.size === 0 && begun !== undefined)
-    throw new NothingToGrade(`The Go code has no Raft. Name the lab to grade, as in --lab ${begun.id}.`);
+    throw new NothingToGrade(msg`The Go code has no Raft. Name the lab to grade, as in --lab ${begun.id}.`);
   return labs.filter((lab) => found.has(lab));
 }
 
@@ -96,7 +97,7 @@ export async function labsWithoutWork(
 function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
   const absolute = resolve(path);
   const stats = lstatSync(absolute, { throwIfNoEntry: false });
-  if (stats === undefined) throw new NothingToGrade(`There is no folder or archive ${path}.`);
+  if (stats === undefined) throw new NothingToGrade(msg`There is no folder or archive ${path}.`);
   if (stats.isFile() && ARCHIVE_NAME.test(path))
     return platformOfArchive(absolute) === undefined && !hasOnlyUploads(absolute)
       ? [alone(absolute)]
@@ -104,7 +105,7 @@ function submissionsIn(path: string, labs: readonly LabInfo[]): Submission[] {
   if (stats.isFile() && (/\.m?ts$/i.test(path) || isOtherSource(path.toLowerCase())))
     return [singleFile(absolute, labs)];
   if (!stats.isDirectory()) {
-    throw new NothingToGrade(`${path} isn't a folder, a TypeScript file, or a zip or tar archive.`);
+    throw new NothingToGrade(msg`${path} isn't a folder, a TypeScript file, or a zip or tar archive.`);
   }
   if (labs.some((lab) => holdsWork(absolute, lab)) || readMetadataBeside(absolute) !== undefined)
     return [alone(absolute, archiveWithin(absolute))];
@@ -129,8 +130,8 @@ function refusePackedClass(folder: string): void {
   const [first] = paths;
   if (first === undefined || paths.some((path) => platformOfArchive(path) === undefined)) return;
   throw new NothingToGrade(
-    `${relative(process.cwd(), first)} is a whole class exported from ${platformOfArchive(first)}. Grade that ` +
-      'zip instead of its folder, or move it out of the folder.',
+    msg`${relative(process.cwd(), first)} is a whole class exported from ${platformOfArchive(first)}. Grade
+        that zip instead of its folder, or move it out of the folder.`,
   );
 }
 
@@ -207,9 +208,8 @@ function classWithin(folder: string, labs: readonly LabInfo[]): string {
     item.isDirectory() ? holdsWork(join(inner, item.name), lab) : ARCHIVE_NAME.test(item.name);
   if (labs.every((lab) => within.filter((item) => isWork(item, lab)).length < 2)) return folder;
   throw new NothingToGrade(
-    `${relative(process.cwd(), folder) || '.'} contains a single folder with several submissions. If ` +
-      `that is the class, grade ${relative(process.cwd(), inner)}. Otherwise delete all but the right ` +
-      'submission.',
+    msg`${relative(process.cwd(), folder) || '.'} contains a single folder with several submissions. If that
+        is the class, grade ${relative(process.cwd(), inner)}. Otherwise delete all but the right submission.`,
   );
 }
 

@@ -1,4 +1,5 @@
 /* Unpacks a platform's download, because other programs may garble the names that identify its students. */
+import { msg } from '@lockstep/sentences';
 import { messageOf, readLimited, writeFolder, writeWhole } from '@lockstep/files';
 import { show } from '@lockstep/test-harness/load';
 import { unzipSync, type UnzipFileInfo } from 'fflate/browser';
@@ -40,8 +41,8 @@ export function unpackClass(zip: string): string {
     // Another grading may have unpacked the same download meanwhile.
     if (existsSync(folder)) return folder;
     throw new GradingError(
-      `${shown(zip)} can't be unpacked. Download it again, into a folder that you can write to. The error was: ` +
-        messageOf(error),
+      msg`${shown(zip)} can't be unpacked. Download it again, into a folder that you can write to. The error
+          was: ${messageOf(error)}`,
     );
   }
   return folder;
@@ -51,14 +52,14 @@ function refuseUnsafe(zip: string, files: readonly UnzipFileInfo[]): void {
   const outside = files.find(({ name }) => name.split(/[\\/]/).includes('..'));
   if (outside !== undefined)
     throw new GradingError(
-      `${zip} has a path that leads out of its folder: ${show(outside.name)}. Remove that file.`,
+      msg`${zip} has a path that leads out of its folder: ${show(outside.name)}. Remove that file.`,
     );
   const { mib } = CLASS_ZIP_LIMITS.size;
   if (files.reduce((total, file) => total + sizeOf(file), 0) <= mib * 2 ** 20) return;
   const largest = files.reduce((one, other) => (sizeOf(other) > sizeOf(one) ? other : one));
   throw new GradingError(
-    `${zip} unpacks to more than ${mib} MiB, the limit for a class's zip. Remove its largest files, such as ` +
-      `${show(largest.name)}.`,
+    msg`${zip} unpacks to more than ${mib} MiB, the limit for a class's zip. Remove its largest files, such
+        as ${show(largest.name)}.`,
   );
 }
 
@@ -88,7 +89,7 @@ export function notesOnUnpacked(submissions: readonly Submission[]): string[] {
   const folders = submissions.flatMap(
     ({ handin }) => IN_UNPACKED.exec(handin.path)?.groups?.['folder'] ?? [],
   );
-  return [...new Set(folders)].map((folder) => `The submissions are unpacked in ${shown(folder)}.`);
+  return [...new Set(folders)].map((folder) => msg`The submissions are unpacked in ${shown(folder)}.`);
 }
 
 function shown(path: string): string {

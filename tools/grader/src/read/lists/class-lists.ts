@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { knownPersonOf, personFinder } from './find-people.ts';
 import { GradingError } from '../../formats/grading-error.ts';
 import type { UsedList } from './list-doubts.ts';
@@ -132,7 +133,7 @@ function noteOnAdded(file: string, unknown: Roster, isTyped: boolean): string[] 
   if (lines.length === 0) return [];
   const names = lines.map(({ id, name }) => (name === undefined ? id : `${name} (${id})`));
   const who = `${names.slice(0, 5).join(', ')}${names.length > 5 ? ' …' : ''}`;
-  return [`${file} names students who aren't in the earlier lists: ${who}. They are added to the class.`];
+  return [msg`${file} names students who aren't in the earlier lists: ${who}. They are added to the class.`];
 }
 
 /** Without their line, a member of a group would get 0 for handing in nothing. */
@@ -146,8 +147,8 @@ function doubtOnMember({ id, name = id, group, place }: RosterEntry, roster: Ros
     ];
   const meant = findInRoster(roster, [name]);
   return [
-    `${place}: "${id}" isn't in the class list. If it's mistyped, correct it. If the student has left the class, ` +
-      `remove the line.${meant === undefined ? '' : ` Did you mean ${meant.name} (${meant.id})?`}`,
+    msg`${place}: "${id}" isn't in the class list. If it's mistyped, correct it. If the student has left the
+        class, remove the line.${meant === undefined ? '' : ` Did you mean ${meant.name} (${meant.id})?`}`,
   ];
 }
 
@@ -162,10 +163,8 @@ function doubtsOnReplaced(typed: Roster, list: Roster, roster: Roster): string[]
         (differs(line, 'extraDays') || differs(line, 'extendedTo')) && sameStudent(roster, line) === own,
     );
     if (own === undefined || later === undefined) return [];
-    return (
-      `${later.place}: ${own.id} has two extensions (${extensionOf(earlier)}, then ${extensionOf(later)}). ` +
-      `Keep only one. The other is in ${earlier.place}.`
-    );
+    return msg`${later.place}: ${own.id} has two extensions (${extensionOf(earlier)}, then ${extensionOf(later)}).
+          Keep only one. The other is in ${earlier.place}.`;
   });
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { endsBeforeDue, type LatePolicy } from '../../time/late.ts';
 import { extensionOf, type Roster } from './roster.ts';
 
@@ -16,8 +17,8 @@ export function doubtsOnDeadlines(roster: Roster, policies: readonly LatePolicy[
       .slice(0, 1)
       .map(
         ({ id, place }) =>
-          `${place}: ${id} has an extension, but grading.yaml has no due date. Set "due" under "late". If late ` +
-          'work costs nothing, also set "penaltyPerDay: 0" there.',
+          msg`${place}: ${id} has an extension, but grading.yaml has no due date. Set "due" under "late". If
+              late work costs nothing, also set "penaltyPerDay: 0" there.`,
       );
   const fractions = new Set(
     policies.map(({ penaltyPerDay }) => penaltyPerDay).filter((one) => one > 0 && one < 1),
@@ -25,21 +26,21 @@ export function doubtsOnDeadlines(roster: Roster, policies: readonly LatePolicy[
   return [
     ...[...fractions].map(
       (one) =>
-        `penaltyPerDay is in percent, so a late day costs only ${one} % of the points. For ten percent, write 10. ` +
-        'For less than one percent a day, use penaltyPerHour.',
+        msg`penaltyPerDay is in percent, so a late day costs only ${one} % of the points. For ten percent,
+            write 10. For less than one percent a day, use penaltyPerHour.`,
     ),
     ...extended
       .filter((entry) => endsBeforeDue(entry, policies))
       .map(
         ({ id, extendedTo, place }) =>
-          `${place}: the extension of ${id} ends before the due date (${extendedTo}). Correct or remove it.`,
+          msg`${place}: the extension of ${id} ends before the due date (${extendedTo}). Correct or remove it.`,
       ),
     ...sections
       .filter((line) => endsBeforeDue(line, policies))
       .map(
         ({ section, extendedTo, place }) =>
-          `${place}: the section "${section}" is due before the class (${extendedTo}). Correct the line, or set ` +
-          `"due" in grading.yaml to the earliest section's date.`,
+          msg`${place}: the section "${section}" is due before the class (${extendedTo}). Correct the line,
+              or set "due" in grading.yaml to the earliest section's date.`,
       ),
   ];
 }

@@ -1,4 +1,5 @@
 /* Every line of a list counts for the work that is being graded, whatever the teacher meant by its other columns. */
+import { msg } from '@lockstep/sentences';
 import type { Table } from '../../formats/tables.ts';
 import { otherSettings } from '../../settings/other-settings.ts';
 import type { ReadConfig } from '../../settings/read-settings.ts';
@@ -32,7 +33,7 @@ function doubtOnColumns(lists: readonly UsedList[], ignored: readonly string[]):
     ),
   );
   if (unread.length === 0) return [];
-  const lines = unread.map(({ file, title }) => `${file}: the grader doesn't read the column "${title}".`);
+  const lines = unread.map(({ file, title }) => msg`${file}: the grader doesn't read the column "${title}".`);
   if (unread.some(({ kind }) => kind !== 'overrides'))
     lines.push(
       'If a column has extensions, submission times or groups, rename it to "extra days", "handed in" or "group".',
@@ -42,7 +43,7 @@ function doubtOnColumns(lists: readonly UsedList[], ignored: readonly string[]):
   const titles = JSON.stringify([...new Set([...ignored, ...unread.map(({ title }) => title)])]);
   return [
     ...lines,
-    `If these columns don't affect any grade, put this line into grading.yaml: ignoreColumns: ${titles}`,
+    msg`If these columns don't affect any grade, put this line into grading.yaml: ignoreColumns: ${titles}`,
   ];
 }
 
@@ -51,12 +52,13 @@ function doubtOnSharing(read: ReadConfig, { file, kind, isForOneAssignment }: Us
   const users = (read.assignments ?? []).filter(({ ownLists = [] }) => ownLists.includes(file));
   if (users.length > 1)
     return [
-      `${file}: every line would count for each of these assignments: ${users.map(({ name }) => name).join(', ')}. ` +
-        'Give each assignment its own list.',
+      msg`${file}: every line would count for each of these assignments:
+          ${users.map(({ name }) => name).join(', ')}. Give each assignment its own list.`,
     ];
   const other = otherSettings(read).find(({ overrides }) => overrides.includes(file));
   if (kind !== 'overrides' || other === undefined) return [];
   return [
-    `${file}: every line would also count for the work of ${other.name}. Give each file of settings its own list.`,
+    msg`${file}: every line would also count for the work of ${other.name}. Give each file of settings its
+        own list.`,
   ];
 }

@@ -1,4 +1,5 @@
 /* Opens the lists under `roster`, and checks that each is named in the right place: the term or an assignment. */
+import { msg } from '@lockstep/sentences';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { GradingError } from '../../formats/grading-error.ts';
@@ -44,7 +45,7 @@ export function openLists(
     if (readerOfList(file) !== undefined) return { file, table: undefined, namedBy, isClass };
     if (isClass && i > 0 && namedBy !== 'term' && !existsSync(file))
       throw new GradingError(
-        `There is no file ${file}. A new list of times and extensions begins with "id,handed in,extra days".`,
+        msg`There is no file ${file}. A new list of times and extensions begins with "id,handed in,extra days".`,
       );
     return { file, table: readRosterTable(file, columns, encoding), namedBy, isClass };
   });
@@ -77,7 +78,7 @@ function refuseUnknownColumns(lists: readonly TableFile[], columns: RosterColumn
   if (unknown === undefined || lists.length === 0) return;
   throw new GradingError(
     lists
-      .map(({ file, table }) => `${file} has no column "${unknown}"; it has ${table.headers.join(', ')}.`)
+      .map(({ file, table }) => msg`${file} has no column "${unknown}"; it has ${table.headers.join(', ')}.`)
       .join(' '),
   );
 }
@@ -97,15 +98,15 @@ export function parseList(
     if (table !== undefined && worksheetLayout(table) === undefined) throw sharedTimeError(dated);
     throw new GradingError(
       table === undefined
-        ? `${file} has the submissions of one assignment. Name it under that assignment's own "roster" instead.`
-        : `${file} is the worksheet of one assignment. Name it under that assignment's own "roster" instead.`,
+        ? msg`${file} has the submissions of one assignment. Name it under that assignment's own "roster" instead.`
+        : msg`${file} is the worksheet of one assignment. Name it under that assignment's own "roster" instead.`,
     );
   }
   const standing = list.roster.find(({ standingDays }) => standingDays !== undefined);
   if (namedBy === 'assignment' && standing !== undefined)
     throw new GradingError(
-      `${standing.place}: this standing extension would apply to only one assignment. Move it to a list under the ` +
-        `term's "roster".`,
+      msg`${standing.place}: this standing extension would apply to only one assignment. Move it to a list
+          under the term's "roster".`,
     );
   return list;
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { existsSync } from 'node:fs';
 import { refuseOtherStudent } from './class-lists.ts';
 import { itemNamed } from '../../settings/manual-items.ts';
@@ -70,7 +71,7 @@ export function hasOverrides({ headers }: Table): boolean {
 function readOverridesTable(file: string, known: string[], encoding: string | undefined): Table {
   if (!existsSync(file))
     throw new GradingError(
-      `There is no file ${file}. A new list of overrides begins with "student,test,points,reason".`,
+      msg`There is no file ${file}. A new list of overrides begins with "student,test,points,reason".`,
     );
   return readTable(file, { known, encoding });
 }
@@ -87,7 +88,7 @@ export function readOverrides(file: string, encoding?: string, options: Override
   const missing = [...names].flatMap(([column, header]) => (header === undefined ? [column] : []));
   if (missing.length > 0) {
     const needed = [...names.keys()].join(', ');
-    throw new GradingError(`${file} has no column "${missing.join('", "')}"; it needs ${needed}.`);
+    throw new GradingError(msg`${file} has no column "${missing.join('", "')}"; it needs ${needed}.`);
   }
   const optional = new Map(
     Object.entries(OPTIONAL).map(([column, usual]) => [column, headerFor(headers, usual)]),
@@ -116,8 +117,8 @@ export function readOverrides(file: string, encoding?: string, options: Override
       throw new GradingError(`${where}: an override needs a reason.`);
     if (/^\d{1,2}$/.test(cell('reason')))
       throw new GradingError(
-        `${where}: the reason is "${cell('reason')}". If the points have a decimal comma, ` +
-          'write a point instead, and add a reason.',
+        msg`${where}: the reason is "${cell('reason')}". If the points have a decimal comma, write a point
+            instead, and add a reason.`,
       );
     const override = {
       student: plainNumber(cell('student')),
@@ -150,13 +151,13 @@ export function readOverrides(file: string, encoding?: string, options: Override
 function scopeIn(where: string, text: string): Pick<Override, 'isPersonal'> {
   if (text === '') return {};
   if (/^(?:student|group|team)$/i.test(text)) return { isPersonal: text.toLowerCase() === 'student' };
-  throw new GradingError(`${where}: the scope is "${text}", but must be "student", "group" or empty.`);
+  throw new GradingError(msg`${where}: the scope is "${text}", but must be "student", "group" or empty.`);
 }
 
 function bonusIn(where: string, text: string): Pick<Override, 'isBonus'> {
   if (/^(?:no|false)?$/i.test(text)) return {};
   if (/^(?:yes|true|x)$/i.test(text)) return { isBonus: true };
-  throw new GradingError(`${where}: the bonus is "${text}", but must be "yes", "no" or empty.`);
+  throw new GradingError(msg`${where}: the bonus is "${text}", but must be "yes", "no" or empty.`);
 }
 
 function shareIn(where: string, text: string): Pick<Override, 'points' | 'outOf'> {

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { Extension, RosterEntry } from '../../formats/roster-entry.ts';
 import { parseDateTime, withPlainDates } from '../../time/date-times.ts';
 import { participantNumber, worksheetLayout } from '../../platforms/moodle/worksheet.ts';
@@ -91,7 +92,7 @@ export function parseRoster(
       `${file} has no students under its header ` +
         `(${table.titles.join(', ')})${left.length > 0 ? `; skipped as non-students: ${left.join(', ')}` : ''}.`,
     );
-  if (left.length > 0) notes.push(`${file}: skipped as non-students: ${left.join(', ')}.`);
+  if (left.length > 0) notes.push(msg`${file}: skipped as non-students: ${left.join(', ')}.`);
   const read = [...keys, ...Object.values(places)].filter((header) => header !== undefined);
   return { roster: [...entries.values()], notes, doubts, columns: read };
 }
@@ -149,8 +150,8 @@ function placesIn(file: string, table: Table, columns: RosterColumns, isFirst: b
     find(usual.ID, columns.id) ?? sheet?.id ?? student ?? (isFirst || email !== undefined ? undefined : name);
   if (id === undefined && email === undefined) {
     throw new GradingError(
-      `${file} has no id column; it has ${headers.join(', ') || 'no header'}. Add a header line, or name ` +
-        'the id column in grading.yaml under roster: columns: id.',
+      msg`${file} has no id column; it has ${headers.join(', ') || 'no header'}. Add a header line, or name
+          the id column in grading.yaml under roster: columns: id.`,
     );
   }
   const isKey = (header: string): boolean =>
@@ -414,10 +415,10 @@ function conflicts(where: string, one: RosterEntry, other: RosterEntry): string[
     .filter(([first, second]) => differ(first, second))
     .map(
       ([first, second]) =>
-        `${where}: ${one.id} has two extensions (${first}, then ${second}). Keep only one.`,
+        msg`${where}: ${one.id} has two extensions (${first}, then ${second}). Keep only one.`,
     );
   if (differ(one.group, other.group))
-    doubts.push(`${where}: ${one.id} is in two groups (${one.group} and ${other.group}). Keep only one.`);
+    doubts.push(msg`${where}: ${one.id} is in two groups (${one.group} and ${other.group}). Keep only one.`);
   return doubts;
 }
 

@@ -1,4 +1,5 @@
 /* A list of sections gives each a due date of its own. The class list says who is in which. */
+import { msg } from '@lockstep/sentences';
 import { withoutZeros } from '@lockstep/runs';
 import { GradingError } from '../../formats/grading-error.ts';
 import type { SectionDue } from '../../formats/roster-entry.ts';
@@ -39,9 +40,11 @@ export function parseSections(file: string, table: Table, columns: RosterColumns
     const line: SectionDue = { section: row[name] ?? '', place, ...timesOf(place, row, at) };
     const { section, extendedTo } = line;
     if (extendedTo !== undefined && parseExtension(extendedTo, { zone: 'Z', dueMs: 0 }) === undefined)
-      throw new GradingError(`${place}: "${extendedTo}" isn't a clear date. Write it as 2026-10-01 23:59.`);
+      throw new GradingError(
+        msg`${place}: "${extendedTo}" isn't a clear date. Write it as 2026-10-01 23:59.`,
+      );
     if (extensionOf(lines.get(keyOf(section)) ?? line) !== extensionOf(line))
-      throw new GradingError(`${place}: the section "${section}" has two due dates. Keep only one.`);
+      throw new GradingError(msg`${place}: the section "${section}" has two due dates. Keep only one.`);
     lines.set(keyOf(section), line);
   }
   return { lines: [...lines.values()], columns: [name, ...Object.values(at).flatMap((one) => one ?? [])] };
@@ -77,9 +80,9 @@ export function hasUnknownSection(entries: Roster, roster: Roster): boolean {
 
 function describeEmpty({ place, section }: SectionDue, cells: readonly string[]): string {
   if (cells.length === 0)
-    return `${place}: nobody is in the section "${section}". Add a column "section" to the class list.`;
+    return msg`${place}: nobody is in the section "${section}". Add a column "section" to the class list.`;
   const known = `${cells.slice(0, 8).join(' | ')}${cells.length > 8 ? ' …' : ''}`;
-  return `${place}: nobody is in the section "${section}". Correct or remove the line. The class list has: ${known}`;
+  return msg`${place}: nobody is in the section "${section}". Correct or remove the line. The class list has: ${known}`;
 }
 
 /** Canvas joins a student's sections as `A and B` or `A, B, and C`, in the teacher's language. */

@@ -2,6 +2,7 @@
  * The term's late days. Each result records which days would save it points, so the balance can be worked out anew
  * from the first assignment on, whatever was graded last.
  */
+import { msg } from '@lockstep/sentences';
 import { sum } from '@lockstep/runs';
 import { existsSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
@@ -77,12 +78,12 @@ export function readTermDays(
     const { name, dueMs } = read.assignments?.find((one) => one.results === folder) ?? {};
     if (results === undefined && name !== undefined)
       throw new GradingError(
-        `The term's allowance for late work depends on ${name}. Grade it first, into ${displayPath(folder)}.`,
+        msg`The term's allowance for late work depends on ${name}. Grade it first, into ${displayPath(folder)}.`,
       );
     if (results === undefined)
       throw new GradingError(
-        `termLateDays: can't read the results in ${folder}. Grade the assignments in the listed order, each with ` +
-          'its folder as --out.',
+        msg`termLateDays: can't read the results in ${folder}. Grade the assignments in the listed order,
+            each with its folder as --out.`,
       );
     refuseOtherUnit(results, term, folder);
     const mayBeLate = ({ late, handedInAt = '' }: SubmissionResult): boolean =>
@@ -113,7 +114,7 @@ function refuseOtherUnit(results: Results, { unit }: TermDays, folder: string): 
 
 /** Asks for a regrade of results whose late days are out of date. */
 function otherPolicyNote(folder: string): string {
-  return `${displayPath(folder)} has another due date or late penalty than the settings. Grade it again.`;
+  return msg`${displayPath(folder)} has another due date or late penalty than the settings. Grade it again.`;
 }
 
 /** Lists the folders that the settings name for the results of the term, in order. */
@@ -142,16 +143,17 @@ function placeInTerm(
       earlier: folders,
       notes: [],
       doubts: [
-        `termLateDays doesn't list ${displayPath(out)}, so the late days before and after this assignment are unknown. ` +
-          'Add that folder under "results", or name one of the listed folders with --out.',
+        msg`termLateDays doesn't list ${displayPath(out)}, so the late days before and after this assignment
+            are unknown. Add that folder under "results", or name one of the listed folders with --out.`,
       ],
     };
   return {
     earlier: before(folder),
     notes: [
-      `For late days, this is the assignment of ${displayPath(folder)}. Only results in that folder count for later ones.`,
+      msg`For late days, this is the assignment of ${displayPath(folder)}. Only results in that folder count
+          for later ones.`,
       ...(existsSync(join(folder, 'replacements'))
-        ? [`The corrected submissions in ${displayPath(folder)} don't apply here.`]
+        ? [msg`The corrected submissions in ${displayPath(folder)} don't apply here.`]
         : []),
     ],
   };
@@ -233,8 +235,8 @@ function outdatedIn(results: Results, term: TermDays): { points: string[]; left:
 function outdatedNote(folder: string, { termLateDays }: Results, students: readonly string[]): string {
   const who = students.join(', ');
   return termLateDays?.unit
-    ? `The late hours in ${displayPath(folder)} are out of date for ${who}. Grade that assignment again.`
-    : `The late days in ${displayPath(folder)} are out of date for ${who}. Grade that assignment again.`;
+    ? msg`The late hours in ${displayPath(folder)} are out of date for ${who}. Grade that assignment again.`
+    : msg`The late days in ${displayPath(folder)} are out of date for ${who}. Grade that assignment again.`;
 }
 
 /** Notices an assignment that was also graded into another assignment's folder. */
@@ -249,8 +251,8 @@ function notesOnRepeats(folders: readonly string[]): string[] {
       const first = seen.getOrInsert(work, folder);
       if (first !== folder)
         return [
-          `${displayPath(first)} and ${displayPath(folder)} have the same late work, so it uses late days twice. Grade each ` +
-            'assignment into its own folder.',
+          msg`${displayPath(first)} and ${displayPath(folder)} have the same late work, so it uses late days
+              twice. Grade each assignment into its own folder.`,
         ];
     }
   }
@@ -293,7 +295,7 @@ export function checkTermDays(results: Results, folder: string): string[] {
   for (const path of paths) {
     const before = resultsIn(path);
     if (before === undefined)
-      return [`Can't read the results in ${displayPath(path)}, so the late days weren't checked.`];
+      return [msg`Can't read the results in ${displayPath(path)}, so the late days weren't checked.`];
     refuseOtherUnit(before, term, folder);
     term = withAssignment(term, before);
   }

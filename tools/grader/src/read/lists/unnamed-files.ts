@@ -1,4 +1,5 @@
 /* The grader reads only the files that it's given, so a file that the teacher forgot to name would change no grade. */
+import { msg } from '@lockstep/sentences';
 import { tokensOf, withoutZeros } from '@lockstep/runs';
 import { dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { GradingError } from '../../formats/grading-error.ts';
@@ -149,10 +150,8 @@ function describeUnnamed(
   { assignment }: ReadConfig,
 ): string {
   const key = assignment === undefined || isForTerm ? setting : `assignments: NAME: ${setting}`;
-  return (
-    `${relative(process.cwd(), file)} seems to list ${what}, but it isn't used. If it counts, name it in ` +
-    `grading.yaml under "${key}". Otherwise, move it to another folder.`
-  );
+  return msg`${relative(process.cwd(), file)} seems to list ${what}, but it isn't used. If it counts, name it in
+        grading.yaml under "${key}". Otherwise, move it to another folder.`;
 }
 
 function stemOf(file: string): string {
@@ -173,7 +172,7 @@ export function describeUnnamedConfigs(folders: readonly string[]): string[] {
   return [...new Set(folders.map((folder) => resolve(folder)))].flatMap((folder) =>
     filesIn(folder, /^grading.*\.ya?ml$/i).map((name) => {
       const file = relative(process.cwd(), join(folder, name));
-      return `${file} isn't used. If you wrote it, pass it with --config. Otherwise, move it to another folder.`;
+      return msg`${file} isn't used. If you wrote it, pass it with --config. Otherwise, move it to another folder.`;
     }),
   );
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { posix } from 'node:path';
 import { YEARS } from '../../../years.ts';
 import { ownTexts, packagesWith, usualFolders, type Files, type Solution } from '../../../source/solution.ts';
@@ -13,7 +14,7 @@ export function findSingle(files: Files, hasVersions: boolean): Solution | strin
   const [folder, ...others] = usualFolders(folders, /^kvsrv1?$/);
   if (folder === undefined) return undefined;
   if (others.length > 0)
-    return `There is more than one kvsrv: ${[folder, ...others].join(', ')}. Keep only the right one.`;
+    return msg`There is more than one kvsrv: ${[folder, ...others].join(', ')}. Keep only the right one.`;
   const locks = hasVersions ? packagesWith(files, /^package lock\b/m, /^func MakeLock\(/m) : [];
   const lock = locks.find((one) => one === posix.join(folder, 'lock')) ?? locks[0];
   const takesTester = /^func StartKVServer\([^,]*\bTesterClnt\b/m.test(ownTexts(files, folder).join('\n'));

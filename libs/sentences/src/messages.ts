@@ -1,0 +1,56 @@
+/*
+ * A command's messages. Unlike a sentence about a run, a message is written where it's used, and its English template
+ * is its id: msg`Wrote ${path}` has the template `Wrote {1}`.
+ */
+import { Sentence, type Phrase } from './sentences.ts';
+
+/** Something to show to a user. A string is a fixed text, or it's the user's own. */
+export type Text = string | Sentence;
+
+const MESSAGE = 'message/';
+
+/** The id of {@link joinTexts}'s phrases, whose values are `items` and `separator`. */
+export const LIST_ID = 'list';
+
+/** The id of {@link pluralize}'s phrases, whose values are `count` and `noun`. */
+export const COUNT_ID = 'count';
+
+/** Makes a message. To wrap a long one, indent its next line: a line break with indentation counts as one space. */
+export function msg(source: readonly string[], ...values: readonly (Text | number)[]): Sentence {
+  const pieces = source.map((piece) => piece.replace(/\n +/g, ' '));
+  const template = pieces.reduce((text, piece, i) => `${text}{${i}}${piece}`);
+  const numbered = Object.fromEntries(values.map((value, i) => [i + 1, value]));
+  const english = (): string => pieces.reduce((text, piece, i) => `${text}${String(values[i - 1])}${piece}`);
+  return new Sentence({ id: MESSAGE + template, values: numbered }, english);
+}
+
+/** Returns the English template of a message, or `undefined` for any other phrase. */
+export function templateOf({ id }: Phrase): string | undefined {
+  return id.startsWith(MESSAGE) ? id.slice(MESSAGE.length) : undefined;
+}
+
+/** Like `join`, but each item can still be translated. */
+export function joinTexts(items: readonly Text[], separator: string): Sentence {
+  return new Sentence({ id: LIST_ID, values: { items, separator } }, () => items.join(separator));
+}
+
+/** Formats a count with its noun: `1 test`, `2 tests`. */
+export function pluralize(count: number, noun: string): Sentence {
+  return new Sentence({ id: COUNT_ID, values: { count, noun } }, `${count} ${noun}${count === 1 ? '' : 's'}`);
+}
+
+/** An error for a user to read. `message` is the English, and `text` can be translated. */
+export class MessageError extends Error {
+  readonly text: Text;
+
+  constructor(text: Text, options?: ErrorOptions) {
+    super(String(text), options);
+    this.text = text;
+  }
+}
+
+/** Returns the message of anything that was thrown, in a form that can be translated. */
+export function textOfError(error: unknown): Text {
+  if (error instanceof MessageError) return error.text;
+  return Error.isError(error) ? error.message : String(error);
+}
