@@ -4,7 +4,6 @@
  *
  * @packageDocumentation
  */
-export * from './count.ts';
 export * from './failures/artefacts.ts';
 export * from './failures/recording-time.ts';
 export * from './failures/compare-versions.ts';
