@@ -30,7 +30,7 @@ const WITHOUT_ROW: readonly (readonly [file: string, code: string])[] = [
   // Only `autograder` does.
   ['class-secret.ts', 'missingSecret(home)'],
   // Following this advice needs a Redis server.
-  ['with-queue.ts', 'error.message'],
+  ['with-queue.ts', 'textOfError(error)'],
   // A process chooses its cache once, and a new cache would build everything again.
   ['with-queue.ts', "can't protect a cache"],
   // Following this advice means grading 750,000 tests.

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import {
   GradingError,
   findAssignment,
@@ -38,7 +38,7 @@ export function chooseAssignment(read: ReadConfig, name: string | undefined): Re
 export function doubtsOnFolders(
   { assignment, assignments = [] }: ReadConfig,
   paths: readonly string[],
-): string[] {
+): Text[] {
   if (assignment === undefined) return [];
   return paths.flatMap((path) => {
     const inner = join(path, assignment.name);
@@ -50,8 +50,8 @@ export function doubtsOnFolders(
     );
     const [other] = named;
     if (other === undefined || named.includes(assignment)) return [];
-    return msg`${path} seems to hold the work for ${other.name}, so use "--assignment ${other.name}". If it's the
-          work for ${assignment.name}, rename the folder.`;
+    return msg`${path} seems to hold the work for ${other.name}, so use "--assignment ${other.name}". If
+        it's the work for ${assignment.name}, rename the folder.`;
   });
 }
 
@@ -111,12 +111,12 @@ export async function checkAssignments(
   read: ReadConfig,
   labs: readonly LabInfo[],
   published?: readonly Publication[],
-): Promise<string[]> {
-  const notes: string[] = [];
+): Promise<Text[]> {
+  const notes: Text[] = [];
   for (const assignment of read.assignments ?? [])
     await checkAssignment(read, assignment, labs, published).catch((error: unknown) => {
       if (!(error instanceof GradingError) || (read.assignment ?? assignment) === assignment) throw error;
-      notes.push(msg`Fix this before you grade ${assignment.name}: ${error.message}`);
+      notes.push(msg`Fix this before you grade ${assignment.name}: ${error.text}`);
     });
   return notes;
 }
@@ -130,9 +130,10 @@ async function checkAssignment(
   const ids = labs.map(({ id }) => id);
   const { assignments = [], locate, folder } = read;
   const { name, lab, config } = assignment;
-  const mistake = (text: string): Error => new GradingError(locate?.(['assignments', name], text) ?? text);
+  const mistake = (text: Text, culprits: readonly string[] = []): Error =>
+    new GradingError(locate?.(['assignments', name], text, culprits) ?? text);
   if (brokenLabs.has(lab)) return;
-  if (!ids.includes(lab)) throw mistake(msg`There is no lab "${lab}". ${suggest(lab, ids)}`);
+  if (!ids.includes(lab)) throw mistake(msg`There is no lab "${lab}". ${suggest(lab, ids)}`, [lab]);
   const isWholeLab = name.toLowerCase() === lab && assignments.filter((one) => one.lab === lab).length === 1;
   if (ids.includes(name.toLowerCase()) && !isWholeLab)
     throw mistake(msg`Only a lab's single assignment can have the lab's name. Rename ${name}.`);

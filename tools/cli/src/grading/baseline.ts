@@ -1,5 +1,5 @@
 /* Collects the code that a class is compared with, and the code that it was given. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import {
   GradingError,
   findSubmissions,
@@ -113,7 +113,7 @@ function stockGiven({ folder }: LabInfo): Files[] {
 /** A later lab may start from an earlier one, so the released solutions of all labs count. */
 function courseGiven(course: string, lab: LabInfo, labs: readonly LabInfo[]): Files[] {
   if (!existsSync(join(course, 'labs')))
-    throw new GradingError(`similarity: ${course} isn't a course created by "lockstep course".`);
+    throw new GradingError(msg`similarity: ${course} isn't a course created by "lockstep course".`);
   const sources = Object.entries(releasedIn(course)).flatMap(([id, part]) =>
     labs.flatMap((one) => (one.id === id ? sourcesUpTo(one, part) : [])),
   );
@@ -128,13 +128,13 @@ function courseGiven(course: string, lab: LabInfo, labs: readonly LabInfo[]): Fi
 function knownStage({ part, version, example, files }: Stage): KnownCode {
   if (example !== undefined) return knownExample(example, new Map(Object.entries(files)));
   const title = part === undefined ? 'our worked solution' : msg`our worked solution up to part ${part}`;
-  const releasedTitle =
+  const releasedTitle = (release: string): Text =>
     part === undefined
-      ? msg`our worked solution from ${version}`
-      : msg`our worked solution from ${version} up to part ${part}`;
+      ? msg`our worked solution from ${release}`
+      : msg`our worked solution from ${release} up to part ${part}`;
   const name = part === undefined ? 'lockstep-worked-solution' : `lockstep-worked-part-${part}`;
   return {
-    title: version === undefined ? title : releasedTitle,
+    title: version === undefined ? title : releasedTitle(version),
     name: version === undefined ? name : `${name}-${version}`,
     files: new Map(Object.entries(files)),
   };

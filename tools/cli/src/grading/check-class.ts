@@ -1,5 +1,5 @@
 /* Looks for doubts about a whole class, before anything runs. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import {
   describeUnnamedConfigs,
   doubtOnExtraDays,
@@ -45,7 +45,7 @@ export interface PlannedGrading extends Pick<TermsSources, 'read' | 'published'>
 }
 
 /** Throws a usage error that names every doubt. Otherwise, returns the notes to print. */
-export async function checkClass(planned: PlannedGrading): Promise<string[]> {
+export async function checkClass(planned: PlannedGrading): Promise<Text[]> {
   const { paths, options, folder, read, labs, list, choices, grading, isSeen } = planned;
   const isClass = list.submissions.some(({ isNamedAlone }) => isNamedAlone !== true);
   const matched = matchClass(list.submissions, grading.roster);
@@ -53,14 +53,14 @@ export async function checkClass(planned: PlannedGrading): Promise<string[]> {
     const terms = grading.terms[lab];
     return terms === undefined ? [] : { lab, reason, terms };
   });
-  const told = toldOf(planned);
-  const unnamed = told === undefined ? describeUnnamedConfigs(placesOfSettings(isClass ? paths : [])) : [];
+  const sources = termsSourcesOf(planned);
+  const unnamed = sources === undefined ? describeUnnamedConfigs(placesOfSettings(isClass ? paths : [])) : [];
   // Grading one submission without settings is how people try out their own code.
   const isTrial = !isClass && options.student === undefined;
   refuseDoubts([
-    ...(told === undefined
+    ...(sources === undefined
       ? []
-      : [...doubtsOnPublished(chosen, told), ...doubtsOnUnnamedLists(read, 'grading')]),
+      : [...doubtsOnPublished(chosen, sources), ...doubtsOnUnnamedLists(read, 'grading')]),
     ...(isTrial ? [] : unnamed),
     ...doubtsOnFolders(read, isClass ? paths : []),
     ...grading.doubts,
@@ -87,7 +87,7 @@ export async function checkClass(planned: PlannedGrading): Promise<string[]> {
     );
   }
   return [
-    ...(told === undefined ? unnamed : notesOnNoRecord(chosen, told)),
+    ...(sources === undefined ? unnamed : notesOnNoRecord(chosen, sources)),
     ...(isClass && matched.doubt !== undefined ? [matched.doubt] : []),
   ];
 }
@@ -101,7 +101,7 @@ function isCourseNewer({ options: { config }, published, folder }: PlannedGradin
   return hasCourse !== true || lock === undefined || (lock.revision ?? 0) > revision;
 }
 
-function toldOf({
+function termsSourcesOf({
   options: { config: file, suite, below },
   read,
   published,
@@ -118,7 +118,7 @@ function placesOfSettings(classes: readonly string[]): string[] {
 }
 
 /** Without --lab, a term's settings grade the labs of its other assignments too. */
-async function doubtOnAbsentLabs(list: ClassList): Promise<string[]> {
+async function doubtOnAbsentLabs(list: ClassList): Promise<Text[]> {
   if (list.labs.length < 2 || list.submissions.length < 2) return [];
   const absent = await labsWithoutWork(engine, list);
   if (absent.length === 0 || absent.length === list.labs.length) return [];
@@ -130,16 +130,16 @@ async function doubtOnAbsentLabs(list: ClassList): Promise<string[]> {
 }
 
 /** With --lab, the settings for a misspelled lab would otherwise be ignored silently. */
-function doubtsOnLabs(config: ReadConfig['config'], labs: readonly LabInfo[]): string[] {
+function doubtsOnLabs(config: ReadConfig['config'], labs: readonly LabInfo[]): Text[] {
   const known = labs.map(({ id }) => id);
   const others = Object.keys(config.labs ?? {}).filter((id) => !known.includes(id) && !brokenLabs.has(id));
   return others.map((id) => msg`grading.yaml names an unknown lab, "${id}". ${suggest(id, known)}`);
 }
 
 /** A hidden test that passes without checking gives its points to everyone. */
-async function doubtsOnHiddenChecks(labs: readonly LabInfo[], { plans }: Grading): Promise<string[]> {
+async function doubtsOnHiddenChecks(labs: readonly LabInfo[], { plans }: Grading): Promise<Text[]> {
   const references = new ReferenceCache(engine, labs);
-  const doubts: string[] = [];
+  const doubts: Text[] = [];
   for (const { lab, hidden, suites, awarded = [] } of plans) {
     const tests = testsOf(lab).flatMap(({ id }) => (hidden.has(id) && !awarded.includes(id) ? id : []));
     if (tests.length > 0 && (await references.bundleIfThere(lab.id)) !== undefined)

@@ -2,7 +2,7 @@
  * Settings without a `secret` get a generated one, because students can compute the public seeds. Each secret is a
  * file named by its fingerprint. So two graders who each generated one can copy theirs to the other, and lose none.
  */
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError } from '@lockstep/sentences';
 import { closeToOthers, writeWhole } from '@lockstep/files';
 import {
   GradingError,
@@ -137,7 +137,7 @@ function store(home: string, text: string): string {
   } catch (error) {
     throw new GradingError(
       msg`The class's secret can't be kept in ${shortPath(home)}. Make its folder writable, or name a
-          "secret" in the settings. The error was: ${(error as Error).message}`,
+          "secret" in the settings. The error was: ${textOfError(error)}`,
     );
   }
   return file;

@@ -1,5 +1,5 @@
 /* Finds out whether grading again would change a folder's results, without running anything. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import {
   GradingError,
   checkTermDays,
@@ -52,15 +52,15 @@ interface Graded {
 
 /** What a check of one folder found. */
 interface Findings {
-  readonly doubts?: readonly string[];
-  readonly notes?: readonly string[];
+  readonly doubts?: readonly Text[];
+  readonly notes?: readonly Text[];
 }
 
 /**
  * Throws a usage error if grading again could change the results, or would stop. That includes the earlier assignments
  * whose late days they depend on. Returns notes on what can't be checked.
  */
-export async function refuseOutdated(folder: ResultsFolder): Promise<string[]> {
+export async function refuseOutdated(folder: ResultsFolder): Promise<Text[]> {
   const { results } = folder;
   if (existsSync(folder.unfinished.path))
     throw new GradingError(
@@ -105,7 +105,7 @@ async function checkFolder(folder: ResultsFolder, isEarlier: boolean): Promise<F
     return { doubts: [...ofCourse, ...ofLists, ...doubtOnTrial(folder, read), ...now.doubts], notes };
   } catch (error) {
     if (!(error instanceof GradingError || error instanceof UsageError)) throw error;
-    return { doubts: [msg`Can't check whether ${where} is up to date: ${error.message}`] };
+    return { doubts: [msg`Can't check whether ${where} is up to date: ${error.text}`] };
   }
 }
 
@@ -167,14 +167,18 @@ function withRosterOf(now: Grading, { folder, results }: Graded): Graded {
   return { folder, results: { ...results, submissions } };
 }
 
-function doubtsOnChanges({ folder, results }: Graded, now: Grading): string[] {
+function doubtsOnChanges({ folder, results }: Graded, now: Grading): Text[] {
   const where = shortPath(folder.path);
   const planned = describeGrading(now);
   const differences = results.labs.flatMap(({ id }) =>
     compareTerms(gradedBy(results, id), gradedBy(planned, id)),
   );
   const lost = lostExceptions(results.submissions, now, Date.parse(folder.times?.startedAt ?? ''));
-  const lines = [...linesOf(differences), ...linesOnLists(results, now), ...lost.map((line) => `  ${line}`)];
+  const lines = [
+    ...linesOf(differences),
+    ...linesOnLists(results, now),
+    ...lost.map((line) => msg`  ${line}`),
+  ];
   if (lines.length === 0) return [];
   return [
     msg`The settings or lists have changed since ${where} was graded (then → now):`,
@@ -207,7 +211,7 @@ function seedsIn(tests: Header['labs'][number]['tests']): Record<string, number>
   return Object.fromEntries(tests.flatMap(({ id, seeds }) => (seeds === undefined ? [] : [[id, seeds]])));
 }
 
-function linesOnLists(results: Results, now: Grading): string[] {
+function linesOnLists(results: Results, now: Grading): Text[] {
   const submissions = upgradeDigests(results, now);
   const changedIn = (list: 'overrides' | 'roster'): Results['submissions'] =>
     submissions.filter((row) => row.lists && row.lists[list] !== listDigests(row, now)[list]);
@@ -226,7 +230,7 @@ function linesOnLists(results: Results, now: Grading): string[] {
 }
 
 /** Corrections are kept in the assignment's own folder, so a grading into another one used the original work. */
-function doubtOnTrial(folder: ResultsFolder, { assignment }: ReadConfig): string[] {
+function doubtOnTrial(folder: ResultsFolder, { assignment }: ReadConfig): Text[] {
   if (assignment === undefined) return [];
   const correctedIn = ({ replacements }: ResultsFolder): string[] =>
     readRecords(replacements).map(({ name }) => name);
@@ -242,11 +246,7 @@ function doubtOnTrial(folder: ResultsFolder, { assignment }: ReadConfig): string
 }
 
 /** The course may have changed since the grading. */
-async function doubtsOnCourse(
-  { folder, results }: Graded,
-  read: ReadConfig,
-  file: string,
-): Promise<string[]> {
+async function doubtsOnCourse({ folder, results }: Graded, read: ReadConfig, file: string): Promise<Text[]> {
   const labs = results.labs.map(({ id, terms }) => ({ lab: id, terms, reason: 'graded' as const }));
   const { suites = {}, below } = folder.times?.settings ?? {};
   return doubtsOnPublished(labs, {

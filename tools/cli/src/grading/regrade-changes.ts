@@ -1,5 +1,5 @@
 /* A graded class keeps its terms, overrides and extensions, because the settings at hand may be an old copy. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { Grading, Results, ResultsFolder, Submission } from '@lockstep/grader';
 import {
   changedGroups,
@@ -23,7 +23,7 @@ export interface Regrading {
 }
 
 /** Describes what a regrade would take from the class in its folder, and the step that confirms it. */
-export async function doubtsOnRegrade(regrading: Regrading): Promise<string[]> {
+export async function doubtsOnRegrade(regrading: Regrading): Promise<Text[]> {
   const { folder, submissions, grading, areTermsConfirmed } = regrading;
   const { results, times } = folder;
   // Results without settings are a trial.
@@ -33,7 +33,7 @@ export async function doubtsOnRegrade(regrading: Regrading): Promise<string[]> {
   const gradedMs = Date.parse(times.startedAt);
   const lines = [
     ...(areTermsConfirmed ? [] : linesOnTerms(results, planned)),
-    ...lostExceptions(results.submissions, grading, gradedMs).map((line) => `  ${line}`),
+    ...lostExceptions(results.submissions, grading, gradedMs).map((line) => msg`  ${line}`),
   ];
   const where = shortPath(folder.path);
   const doubts =
@@ -48,7 +48,7 @@ export async function doubtsOnRegrade(regrading: Regrading): Promise<string[]> {
   if (groups.length > 0)
     doubts.push(
       msg`The groups have changed since ${where} was graded (then → now):`,
-      ...groups.map((line) => `  ${line}`),
+      ...groups.map((line) => msg`  ${line}`),
       "If the new groups are for later work, name the former list as `groups` in this assignment's `roster`.",
     );
   for (const { lab, late = grading.late } of grading.plans) {
@@ -61,10 +61,12 @@ export async function doubtsOnRegrade(regrading: Regrading): Promise<string[]> {
             is another week's download, grade the right folder.`,
       );
   }
-  return doubts.length === 0 ? [] : [...new Set(doubts), 'If you mean these changes, add --confirm-changes.'];
+  // Several labs may raise the same doubt.
+  const distinct = new Map(doubts.map((doubt) => [String(doubt), doubt])).values();
+  return doubts.length === 0 ? [] : [...distinct, 'If you mean these changes, add --confirm-changes.'];
 }
 
-function linesOnTerms(results: Results, planned: Pick<Results, 'labs'>): string[] {
+function linesOnTerms(results: Results, planned: Pick<Results, 'labs'>): Text[] {
   return planned.labs.flatMap((lab) => {
     const before = results.labs.find(({ id }) => id === lab.id);
     return before === undefined ? [] : linesOf(harsherTerms(before, lab));

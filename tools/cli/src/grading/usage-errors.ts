@@ -6,7 +6,7 @@ export async function withUsageErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
-    if (error instanceof NothingToGrade || error instanceof GradingError) throw new UsageError(error.message);
+    if (error instanceof NothingToGrade || error instanceof GradingError) throw new UsageError(error.text);
     throw error;
   }
 }

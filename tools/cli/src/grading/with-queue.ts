@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError, type Text } from '@lockstep/sentences';
 import type { FolderOptions } from '@lockstep/grader';
 import { engine, type Engine } from '@lockstep/runs';
 import { cacheFolderHere, hasWildcard } from '@lockstep/test-harness/programs';
@@ -22,7 +22,7 @@ export interface BackendOptions extends QueueOptions {
 export async function withGradingBackend<T>(
   where: BackendOptions,
   labs: readonly LabInfo[],
-  onNote: (sentence: string) => void,
+  onNote: (note: Text) => void,
   grade: (...where: GradingBackend) => Promise<T>,
 ): Promise<T> {
   const { queue, jobs } = where;
@@ -65,20 +65,23 @@ export async function withQueueErrors<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
-    if (error instanceof Error && error.name === 'QueueProblem') throw new UsageError(error.message);
+    if (error instanceof Error && error.name === 'QueueProblem') throw new UsageError(textOfError(error));
     throw error;
   }
 }
 
 /** Lists the sandbox layers that this machine's operating system provides, and says why `bwrap` isn't among them. */
 export function describeSandbox(
-  walls: readonly string[] = sandboxLayers(),
+  layers: readonly string[] = sandboxLayers(),
   refusal: string | undefined = bubblewrapRefusal(),
-): string[] {
-  const layers = msg`operating system sandbox: ${walls.length === 0 ? 'none on this machine' : walls.join(', ')}`;
-  if (refusal === undefined) return [layers];
+): Text[] {
+  const summary =
+    layers.length === 0
+      ? 'operating system sandbox: none on this machine'
+      : msg`operating system sandbox: ${layers.join(', ')}`;
+  if (refusal === undefined) return [summary];
   return [
-    layers,
+    summary,
     msg`bwrap isn't used, because it failed with "${refusal}". It needs user namespaces; see docs/sandbox.md.`,
   ];
 }

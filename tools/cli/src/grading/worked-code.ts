@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { MessageError, msg } from '@lockstep/sentences';
 import type { LabPlan } from '@lockstep/grader';
 import type { WorkedCode } from '@lockstep/grader/run/seed-check';
 import { adaptLabToDialect, otherLanguage, testsOf, type Engine } from '@lockstep/runs';
@@ -25,9 +25,9 @@ export async function buildWorked(engine: Engine, plan: LabPlan): Promise<Worked
 async function buildExample(engine: Engine, plan: LabPlan): Promise<WorkedCode> {
   const language = await otherLanguage();
   const read = await engine.readSubmission({ name: NAME, path: join(REPO_ROOT, 'tools/go/example') });
-  if (!read.ok) throw new Error(msg`The example in Go can't be read: ${read.message}`);
+  if (!read.ok) throw new MessageError(msg`The example in Go can't be read: ${read.message}`);
   const dialect = language.recognize(plan.lab, read.sources, plan.lab.dialect?.edition);
-  if (typeof dialect === 'string') throw new Error(msg`The example in Go can't be used: ${dialect}`);
+  if (typeof dialect === 'string') throw new MessageError(msg`The example in Go can't be used: ${dialect}`);
   const lab = adaptLabToDialect(plan.lab, language, dialect, (id) => plan.hidden.has(id));
   const tests = [...testsOf(lab), ...(lab.searched ?? [])].map(({ id }) => id);
   return {
@@ -38,6 +38,6 @@ async function buildExample(engine: Engine, plan: LabPlan): Promise<WorkedCode> 
 }
 
 function bundleOf(built: BuildOutcome): Bundle {
-  if (!built.ok) throw new Error(msg`Our own solution doesn't build: ${built.message}`);
+  if (!built.ok) throw new MessageError(msg`Our own solution doesn't build: ${built.message}`);
   return built.bundle;
 }

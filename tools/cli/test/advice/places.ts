@@ -1,4 +1,5 @@
 /* Finds every place in the sources that can stop `grade` or an export, and records which of them a test has met. */
+import type { MessageError, Text } from '@lockstep/sentences';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
@@ -40,7 +41,7 @@ function isStop(node: ts.Node, errors: readonly string[]): boolean {
 
 /** A function `doubtOn…` that returns texts describes doubts about the class. One that returns holds doesn't. */
 function wordsDoubts({ name, type }: ts.FunctionDeclaration): boolean {
-  return /^doubts?On/.test(name?.text ?? '') && /\bstring\b/.test(type?.getText() ?? '');
+  return /^doubts?On/.test(name?.text ?? '') && /\b(?:Text|string)\b/.test(type?.getText() ?? '');
 }
 
 function doubtsIn(source: ts.SourceFile): Place[] {
@@ -54,8 +55,8 @@ function doubtsIn(source: ts.SourceFile): Place[] {
   return [...wording]
     .flatMap(nodesIn)
     .filter((node) => ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node))
-    .filter(({ text }) => /\w+ \w+ \w+/.test(text))
-    .map((node) => ({ ...placeOf(node), words: node.text.trim() }));
+    .map((node) => ({ ...placeOf(node), words: node.text.replace(/\n +/g, ' ').trim() }))
+    .filter(({ words }) => /\w+ \w+ \w+/.test(words));
 }
 
 /** Lists the places that create one of these errors, or that word a doubt. */
@@ -71,22 +72,25 @@ export function findPlaces(errors: readonly string[]): Place[] {
 
 /** Records the stack of each error of these classes, until it's disposed. */
 export class Recorder {
-  readonly #classes: readonly object[];
+  /** Each class, with the class that it extends. */
+  readonly #parents: ReadonlyMap<object, typeof MessageError>;
   readonly #created: Error[] = [];
   readonly #lines = new Set<string>();
   #messages = '';
 
   constructor(classes: readonly object[]) {
-    this.#classes = classes;
+    this.#parents = new Map(classes.map((one) => [one, Object.getPrototypeOf(one) as typeof MessageError]));
     const created = this.#created;
-    class Recorded extends Error {
-      constructor(message: string) {
-        super(message);
-        created.push(this);
+    for (const [one, Parent] of this.#parents) {
+      class Recorded extends Parent {
+        constructor(text: Text) {
+          super(text);
+          created.push(this);
+        }
       }
+      // `super()` calls the current prototype of a class, so the sources need no hook.
+      Object.setPrototypeOf(one, Recorded);
     }
-    // `super()` calls the current prototype of a class, so the sources need no hook.
-    for (const one of classes) Object.setPrototypeOf(one, Recorded);
   }
 
   /** Counts the errors that ended up in these messages. The grader catches others itself. */
@@ -106,6 +110,6 @@ export class Recorder {
   }
 
   [Symbol.dispose](): void {
-    for (const one of this.#classes) Object.setPrototypeOf(one, Error);
+    for (const [one, parent] of this.#parents) Object.setPrototypeOf(one, parent);
   }
 }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { byName } from '@lockstep/runs';
 import { isDeepStrictEqual } from 'node:util';
 import type { Results, SubmissionResult } from './results.ts';
@@ -15,14 +15,13 @@ export type ResultsHeader = Omit<Results, 'submissions'>;
  * Explains why rows graded with these two settings can't share a table, or returns `undefined` if they can. The text
  * completes a sentence that starts with "The results".
  */
-export function differenceOf(before: ResultsHeader, now: ResultsHeader): string | undefined {
-  const seeds = (one: ResultsHeader): string => String(one.seeds);
-  if (before.credit !== now.credit) return `were graded with "credit: ${before.credit}"`;
-  if (seeds(before) !== seeds(now)) return `were graded with ${seeds(before)} seeds per test`;
+export function differenceOf(before: ResultsHeader, now: ResultsHeader): Text | undefined {
+  if (before.credit !== now.credit) return msg`were graded with "credit: ${before.credit}"`;
+  if (before.seeds !== now.seeds) return msg`were graded with ${before.seeds} seeds per test`;
   if (before.hasSecretSeeds !== now.hasSecretSeeds)
-    return `were graded ${before.hasSecretSeeds ? 'with' : 'without'} a course secret`;
+    return before.hasSecretSeeds ? 'were graded with a course secret' : 'were graded without a course secret';
   if (before.hasSecretSeeds && before.secretCheck === undefined) return "don't record their course secret";
-  const [old, own] = [before, now].map(({ labs }) => labs.map(({ id }) => id).join(', '));
+  const [old = '', own = ''] = [before, now].map(({ labs }) => labs.map(({ id }) => id).join(', '));
   if (old !== own) return msg`are for ${old}, not for ${own}`;
   if (before.labs.some(({ safetyCeiling }, i) => safetyCeiling !== now.labs[i]?.safetyCeiling))
     return 'were graded with another "safetyCeiling"';
@@ -59,7 +58,7 @@ export function differenceOf(before: ResultsHeader, now: ResultsHeader): string 
   );
   return changed.length === 0
     ? undefined
-    : `were graded with other tests, points or seeds (${changed.slice(0, 3).join(', ')})`;
+    : msg`were graded with other tests, points or seeds (${changed.slice(0, 3).join(', ')})`;
 }
 
 /** The ids of all tests in the results. */
@@ -84,8 +83,8 @@ export function mergeRows(
   // only if that row had no submitted work.
   const isReplaced = (row: SubmissionResult): boolean =>
     names.has(row.name) || (!hasWork(row) && now.some((own) => isSameRow(row, own)));
-  const kept = before.filter((row) => !isReplaced(row));
-  return [...kept, ...now].sort(byName);
+  const remaining = before.filter((row) => !isReplaced(row));
+  return [...remaining, ...now].sort(byName);
 }
 
 /** True for the row of a student who has no submission. */

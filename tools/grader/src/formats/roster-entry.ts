@@ -1,10 +1,11 @@
+import type { Text } from '@lockstep/sentences';
 import type { ColumnPresence, ListedLateness, Presence } from './claims.ts';
 import type { Person, PlatformId } from './submission.ts';
 
 /** The id of the submission that a line describes. */
 export interface ListedId extends PlatformId {
   /** The file and the line. */
-  readonly place: string;
+  readonly place: Text;
 }
 
 /** What a line of a list does to a deadline. */
@@ -18,7 +19,7 @@ export interface Extension {
 export interface SectionDue extends Extension {
   readonly section: string;
   /** The file and the line. */
-  readonly place: string;
+  readonly place: Text;
 }
 
 /** A student on the class list, with their extension for this assignment. */
@@ -57,7 +58,7 @@ export interface RosterEntry extends Person, Extension {
   /** The GitHub account, in lowercase. Repository names end with it. */
   readonly github?: string;
   /** The file and line that the student is on. If several lists name the student, this is the last of them. */
-  readonly place?: string;
+  readonly place?: Text;
   /** Set if the student is missing from the first list. A `supplement` only adds times, extensions or groups. */
   readonly onlyIn?: 'class list' | 'supplement';
   /** Set if only the term's results still have the student. */

@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { SubmissionLocation } from '@lockstep/test-harness/runner';
 import type { Hold } from './holds.ts';
@@ -47,7 +48,7 @@ export interface Submission {
   /** The platform marked it as late but gave no time. */
   readonly isMarkedLate?: true;
   /** A sentence that explains why it can't be graded. */
-  readonly problem?: string;
+  readonly problem?: Text;
   /** The problem is that the student has several uploads, and it's unclear which counts. */
   readonly hasSeveral?: true;
   readonly platformId?: PlatformId;
@@ -62,7 +63,7 @@ export interface Submission {
   /** Doubts that hold the grade. The work is still graded, so that the teacher sees what it would get. */
   readonly holds?: readonly Hold[];
   /** Notes for the teacher. What could change the points belongs in `holds`. */
-  readonly notes?: readonly string[];
+  readonly notes?: readonly Text[];
   /** Notes that only record where a file was found. */
-  readonly routineNotes?: readonly string[];
+  readonly routineNotes?: readonly Text[];
 }

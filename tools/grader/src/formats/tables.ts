@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError, type Text } from '@lockstep/sentences';
 import { SizeLimitError, readLimited } from '@lockstep/files';
 import { decodeText, encodingNamed, UnreadableText } from '@lockstep/test-harness/decode';
 import { CsvError, parse, type Options } from 'csv-parse/sync';
@@ -65,7 +65,7 @@ export function readTable(
     return before === 0 ? title : `${title} [${before + 1}]`;
   });
   const rows = rest.map(({ cells, line }) => {
-    refuseMisfit(`${file}, line ${line}`, cells, titles);
+    refuseMisfit(file, { cells, line }, titles);
     return Object.fromEntries(headers.map((header, i) => [header, cells[i] ?? '']));
   });
   return {
@@ -76,22 +76,29 @@ export function readTable(
   };
 }
 
+/** Names the file and the line of a table's row, for a message. */
+export function placeOfRow(file: string, { lines }: Table, row: number): Text {
+  return msg`${file}, line ${lines[row] ?? row + 2}`;
+}
+
 /** Refuses a line whose cells would end up under the wrong titles. */
-function refuseMisfit(where: string, cells: readonly string[], titles: readonly string[]): void {
+function refuseMisfit(file: string, { cells, line }: TableRecord, titles: readonly string[]): void {
   if (titles.length > 1 && SEPARATORS.some((mark) => isSeparatedBy(mark, cells, titles.length)))
     throw new GradingError(
-      `${where}, has another separator than the header. Use the same one on every line.`,
+      msg`${file}, line ${line}, has another separator than the header. Use the same one on every line.`,
     );
   const beyond = cells.slice(titles.length).find((cell) => cell !== '');
   if (beyond !== undefined) {
     throw new GradingError(
-      `${where}, has more cells than the header (${JSON.stringify(beyond.slice(0, 60))}). ` +
-        'Check for a missing line break, or for missing quotes around a cell that contains the separator.',
+      msg`${file}, line ${line}, has more cells than the header (${JSON.stringify(beyond.slice(0, 60))}).
+          Check for a missing line break, or for missing quotes around a cell that contains the separator.`,
     );
   }
   if (titles.length === 1) return;
   if (isDeepStrictEqual(cells.toSorted(), titles.toSorted()))
-    throw new GradingError(`${where}, repeats the header in another order. Give all lines the same columns.`);
+    throw new GradingError(
+      msg`${file}, line ${line}, repeats the header in another order. Give all lines the same columns.`,
+    );
 }
 
 /** True if a line has too few or too many cells, but another mark in it would give one for each column. */
@@ -195,7 +202,7 @@ function isAmbiguous(text: string): boolean {
 }
 
 /** Tells the teacher how to write a value that {@link parseAmount} rejects. The advice starts with a space. */
-export function adviceOnAmount(text: string): string {
+export function adviceOnAmount(text: string): Text {
   if (isAmbiguous(text)) return msg` Write ${text.replace(',', '')} or ${text.replace(',', '.')}.`;
   return /\d ?[%％]|\d\/\d/.test(text) ? ' Write the number itself, not a percentage or a fraction.' : '';
 }
@@ -261,10 +268,10 @@ export function readBytes(file: string): Buffer {
   try {
     return readLimited(file, TEACHERS_FILE_LIMIT);
   } catch (error) {
-    if (error instanceof SizeLimitError) throw new GradingError(error.message);
+    if (error instanceof SizeLimitError) throw new GradingError(textOfError(error));
     const { code } = error as NodeJS.ErrnoException;
     throw new GradingError(
-      code === 'ENOENT' ? `There is no file ${file}.` : msg`${file} cannot be read: ${code ?? ''}.`,
+      code === 'ENOENT' ? msg`There is no file ${file}.` : msg`${file} cannot be read: ${code ?? ''}.`,
     );
   }
 }

@@ -3,6 +3,7 @@
  * and a plain folder or list has none. A platform's export is an `Exporter`. That is apart, because it needs all the
  * code that uses this interface.
  */
+import type { Text } from '@lockstep/sentences';
 import type { ListedLateness } from '../formats/claims.ts';
 import type { Hold } from '../formats/holds.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
@@ -128,7 +129,7 @@ export interface ListReader {
 /** The cells of a line that only a platform can interpret. A missing cell is empty. */
 export interface ListLine {
   /** The file and the line. */
-  readonly place: string;
+  readonly place: Text;
   readonly participant: string;
   readonly status: string;
   /** What follows the status in its cell. */

@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import type { Credit } from '@lockstep/runs';
 import type { Limits } from '@lockstep/test-harness/runner';
 import type { HoldReason } from '../formats/holds.ts';
@@ -48,9 +49,9 @@ export interface Grading {
   /** Students who have left the class, but whom the settings or lists still name. */
   readonly leavers?: Roster;
   /** Messages to show the teacher before anything runs. None of them questions a grade. */
-  readonly notes: readonly string[];
+  readonly notes: readonly Text[];
   /** Reasons not to grade or export this class yet. Each names the step that settles it. */
-  readonly doubts: readonly string[];
+  readonly doubts: readonly Text[];
   readonly overrides: readonly Override[];
   readonly accept?: readonly Acceptance[];
   /** Which commit of each clone is graded. */

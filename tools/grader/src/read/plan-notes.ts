@@ -1,5 +1,5 @@
 /* What the teacher should know about a plan. A doubt stops the grader, and a note only states the terms. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { lockstepVersion, testsOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { GradingConfig } from '../formats/schema.ts';
@@ -11,7 +11,7 @@ import type { ReadConfig } from '../settings/read-settings.ts';
 import type { Roster } from './lists/roster.ts';
 
 /** Describes the settings that look meant, but have no effect. */
-export function doubtsOnPlans(plans: readonly LabPlan[], roster: Roster, read: ReadConfig): string[] {
+export function doubtsOnPlans(plans: readonly LabPlan[], roster: Roster, read: ReadConfig): Text[] {
   const { config } = read;
   const policies = plans.flatMap((plan) => plan.late ?? latePolicy(config.late) ?? []);
   return [
@@ -25,11 +25,7 @@ export function doubtsOnPlans(plans: readonly LabPlan[], roster: Roster, read: R
 }
 
 /** Says which tests and points count, where that may be a surprise. */
-export function notesOnPlans(
-  plans: readonly LabPlan[],
-  labs: readonly LabInfo[],
-  read: ReadConfig,
-): string[] {
+export function notesOnPlans(plans: readonly LabPlan[], labs: readonly LabInfo[], read: ReadConfig): Text[] {
   return plans.flatMap((plan) => [
     ...noteOnMoved(plan),
     ...noteOnLater(plan, keyOf(plan, read)),
@@ -48,7 +44,7 @@ function countsHiddenTests({ lab, hidden }: LabPlan): boolean {
 }
 
 /** A teacher who gives a lab only a date probably expects the rest of the class's policy to apply. */
-function doubtOnOwnPolicy({ lab, late }: LabPlan, config: GradingConfig): string[] {
+function doubtOnOwnPolicy({ lab, late }: LabPlan, config: GradingConfig): Text[] {
   const [own, shared] = [config.labs?.[lab.id]?.late, latePolicy(config.late)];
   if (own === undefined || shared === undefined) return [];
   const rate = shared.penaltyPerHour === undefined ? 'penaltyPerDay' : 'penaltyPerHour';
@@ -65,7 +61,7 @@ function doubtOnOwnPolicy({ lab, late }: LabPlan, config: GradingConfig): string
 }
 
 /** A total only scales the tests' own points, so it has no effect on tests that have none. */
-function doubtsOnNoPoints({ lab }: LabPlan, config: GradingConfig, key: string): string[] {
+function doubtsOnNoPoints({ lab }: LabPlan, config: GradingConfig, key: string): Text[] {
   const { weight, parts = {} } = config.labs?.[lab.id] ?? {};
   // A course's lab may have all of its points in hidden tests.
   if (weight === 0 || lab.course !== undefined) return [];
@@ -81,7 +77,7 @@ function doubtsOnNoPoints({ lab }: LabPlan, config: GradingConfig, key: string):
 }
 
 /** Names the newer tests that a plan leaves out. */
-function noteOnLater({ lab, laterTests }: LabPlan, key: string): string[] {
+function noteOnLater({ lab, laterTests }: LabPlan, key: string): Text[] {
   if (laterTests.length === 0) return [];
   return [
     msg`${lab.title} has newer tests that don't count for this class: ${laterTests.join(', ')}. To count
@@ -90,7 +86,7 @@ function noteOnLater({ lab, laterTests }: LabPlan, key: string): string[] {
 }
 
 /** Without an upgrade, only the teacher can have changed a test's points, and may expect that to count. */
-function noteOnEditedPoints({ lab, catalogue }: LabPlan, labs: readonly LabInfo[]): string[] {
+function noteOnEditedPoints({ lab, catalogue }: LabPlan, labs: readonly LabInfo[]): Text[] {
   const { version, tests = {} } = catalogue;
   if (version !== lockstepVersion() || lab.course !== undefined) return [];
   const today = labs.flatMap((one) => (one.id === lab.id ? testsOf(one) : []));
@@ -103,7 +99,7 @@ function noteOnEditedPoints({ lab, catalogue }: LabPlan, labs: readonly LabInfo[
 }
 
 /** Names the hidden tests that `tests` excludes. If that is all of them, the teacher probably forgot the list. */
-function describeLeftOut({ lab, hidden, dropped = [] }: LabPlan, key: string): string[] {
+function describeLeftOut({ lab, hidden, dropped = [] }: LabPlan, key: string): Text[] {
   const graded = new Set(testsOf(lab).map(({ id }) => id));
   const left = [...hidden].filter((id) => !graded.has(id) && !dropped.includes(id));
   if (left.length === 0) return [];

@@ -1,5 +1,5 @@
 /* Reads everything that the settings and their lists say about single students. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { resolve } from 'node:path';
 import { readClassLists, type ClassLists } from './lists/class-lists.ts';
@@ -50,7 +50,7 @@ function withoutMark(student: string): string {
   return student.replace(/\/[0-9a-f]+$/, '');
 }
 
-function noteOnGone(gone: Roster): string[] {
+function noteOnGone(gone: Roster): Text[] {
   if (gone.length === 0) return [];
   const who = gone.map(({ id, name }) => (name === undefined ? id : `${name} (${id})`)).join(', ');
   return [msg`These students have left the class, so their lines have no effect: ${who}.`];
@@ -63,8 +63,9 @@ function readLists(read: ReadConfig, labs: readonly LabInfo[], leavers: Roster):
   const lists: UsedList[] = [...ofClass.lists];
   // With `--lab`, one file serves all assignments of a term.
   const others = Object.keys(config.labs ?? {}).filter((id) => !ids.includes(id));
-  const ofAccept = msg`"accept" would count for every lab that you grade with these settings. Move it under "labs: ${ids[0]}".`;
-  const doubts = (): string[] => [
+  const ofAccept = msg`"accept" would count for every lab that you grade with these settings. Move it under
+      "labs: ${ids[0] ?? ''}".`;
+  const doubts = (): Text[] => [
     ...(config.accept !== undefined && others.length > 0 ? [ofAccept] : []),
     ...ofClass.doubts,
     ...doubtsOnLists(read, lists),
@@ -82,7 +83,7 @@ function readLists(read: ReadConfig, labs: readonly LabInfo[], leavers: Roster):
     },
   }).filter(({ target }) => counts(target));
   const totals = overrides.filter(({ target }) => others.length > 0 && target.toLowerCase() === 'total');
-  const ofTotals = msg`${file}: an override of the total would count for every lab that you grade with these settings:
-        ${totals.map(({ student }) => student).join(', ')}. Write the lab's id instead of "total".`;
+  const ofTotals = msg`${file}: an override of the total would count for every lab that you grade with these
+      settings: ${totals.map(({ student }) => student).join(', ')}. Write the lab's id instead of "total".`;
   return { ...ofClass, overrides, doubts: [...doubts(), ...(totals.length > 0 ? [ofTotals] : [])] };
 }

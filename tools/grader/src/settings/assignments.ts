@@ -63,7 +63,7 @@ function configOf(term: GradingFile, own: AssignmentConfig): GradingConfig {
   const { assignments: _, ...shared } = term;
   const { lab, due, late, roster, overrides, released: __, results: ___, parts = [], points, ...rest } = own;
   if (typeof points === 'number' && own.weight !== undefined)
-    throw new GradingError('"points" and "weight" mean the same here. Keep one.');
+    throw new GradingError('"points" and "weight" mean the same here. Keep one.', ['points', 'weight']);
   const { tests = [] } = own;
   const wholeParts = (Array.isArray(parts) ? parts : Object.keys(parts))
     .map((part) => `${lab}/${part}/`)

@@ -1,5 +1,5 @@
 /* Records a lab's tests as a catalogue, and gives today's lab the tests and points of a recorded one. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { partOfTest, testsOf } from '@lockstep/runs';
 import type { LabInfo, Language, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { matchesPattern } from '../formats/patterns.ts';
@@ -16,7 +16,7 @@ export function isMissing(test: TestInfo): boolean {
 }
 
 /** Tells the teacher which tests stop the grading. */
-export function describeMissing({ title }: LabInfo, ids: readonly string[]): string {
+export function describeMissing({ title }: LabInfo, ids: readonly string[]): Text {
   return msg`${title}: these tests were published or graded, but no longer exist: ${ids.join(', ')}. List them
         under "drop" or "award", or move to this version's tests with "testsFrom".`;
 }

@@ -1,5 +1,5 @@
 /* The items that a person grades, such as style. The file of overrides gives their points. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { GradingError } from '../formats/grading-error.ts';
 import type { GradingConfig, LabConfig } from '../formats/schema.ts';
 
@@ -18,6 +18,7 @@ export function manualItemsOf(lab: string, { manual = {} }: LabConfig): ManualIt
     if (!/^\p{L}[\p{L}\p{M}\p{N}_-]*$/u.test(name) || taken.has(name.toLowerCase()))
       throw new GradingError(
         msg`"${name}" can't be a name under "manual". Use one word that means nothing else, such as "style".`,
+        ['manual'],
       );
     taken.add(name.toLowerCase());
     return { id: `${lab}/${name}`, points };
@@ -35,12 +36,12 @@ export function nameOfItem({ id }: Pick<ManualItem, 'id'>): string {
 }
 
 /** Returns the id of the item that a line names, if any. Throws {@link GradingError} if several labs have that name. */
-export function itemNamed(where: string, typed: string, ids: readonly string[]): string | undefined {
+export function itemNamed(where: Text, typed: string, ids: readonly string[]): string | undefined {
   const isTyped = (text: string): boolean => text.toLowerCase() === typed.toLowerCase();
   const meant = ids.filter((id) => isTyped(id) || isTyped(nameOfItem({ id })));
   if (meant.length > 1)
     throw new GradingError(
-      `${where}: several labs have "${typed}". Write one of these: ${meant.join(', ')}.`,
+      msg`${where}: several labs have "${typed}". Write one of these: ${meant.join(', ')}.`,
     );
   return meant[0];
 }

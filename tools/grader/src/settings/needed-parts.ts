@@ -1,5 +1,5 @@
 /* A test that needs a later part's steps counts with that part. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { matchesPattern } from '../formats/patterns.ts';
 
@@ -30,9 +30,10 @@ export function movedTests(lab: LabInfo, patterns: readonly string[]): MovedTest
 }
 
 /** Says where the moved tests count. */
-export function noteOnMoved({ lab, moved = [] }: { lab: LabInfo; moved?: readonly MovedTest[] }): string[] {
+export function noteOnMoved({ lab, moved = [] }: { lab: LabInfo; moved?: readonly MovedTest[] }): Text[] {
   return [...Map.groupBy(moved, ({ part }) => part)].map(([part, own]) => {
     const ids = own.map(({ id }) => id);
-    return msg`${lab.title}: these tests count with part ${part}, because they need its steps: ${ids.join(', ')}.`;
+    return msg`${lab.title}: these tests count with part ${part}, because they need its steps:
+        ${ids.join(', ')}.`;
   });
 }

@@ -1,13 +1,18 @@
 /* Finds the line of a mistake in `grading.yaml`. */
+import { msg, type Text } from '@lockstep/sentences';
 import { isMap, isNode, LineCounter, parseDocument, visit } from 'yaml';
 import { GradingError } from '../formats/grading-error.ts';
 
 /** Puts the file and the line before a message about the setting at this path. */
-export type SettingLocator = (path: readonly PropertyKey[], message: string) => string;
+export type SettingLocator = (
+  path: readonly PropertyKey[],
+  message: Text,
+  culprits?: readonly string[],
+) => Text;
 
-/** Makes a file's {@link SettingLocator}. If the message quotes a key or value of the setting, it gets that one's line. */
+/** Makes a file's {@link SettingLocator}. If the setting contains a culprit, the message gets its line. */
 export function locator(file: string, text: string): SettingLocator {
-  return (path, message) => {
+  return (path, message, culprits = []) => {
     const lineCounter = new LineCounter();
     let node: unknown = parseDocument(text, { lineCounter }).contents;
     let place = node;
@@ -18,13 +23,13 @@ export function locator(file: string, text: string): SettingLocator {
     }
     visit(isNode(node) ? node : null, {
       Scalar(_, scalar) {
-        if (!message.includes(`"${String(scalar)}"`)) return undefined;
+        if (!culprits.includes(String(scalar))) return undefined;
         place = scalar;
         return visit.BREAK;
       },
     });
     const [offset = 0] = (isNode(place) && place.range) || [];
-    return `${file}, line ${lineCounter.linePos(offset).line || 1}: ${message}`;
+    return msg`${file}, line ${lineCounter.linePos(offset).line || 1}: ${message}`;
   };
 }
 
@@ -37,6 +42,7 @@ export function atSetting<T>(
   try {
     return interpret();
   } catch (error) {
-    throw error instanceof GradingError && locate ? new GradingError(locate(path, error.message)) : error;
+    if (!(error instanceof GradingError) || locate === undefined) throw error;
+    throw new GradingError(locate(path, error.text, error.culprits));
   }
 }

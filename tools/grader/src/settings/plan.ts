@@ -220,7 +220,7 @@ function refuseMissing(plan: LabPlan): LabPlan {
   const isSearchAtStake = search !== undefined && !awarded.includes(search.test.id);
   const scenarios = isSearchAtStake ? missingScenarios(lab, catalogue).map(({ id }) => id) : [];
   const open = [...missing, ...scenarios].filter((id) => !awarded.includes(id) && !dropped.includes(id));
-  if (open.length > 0) throw new GradingError(describeMissing(lab, open));
+  if (open.length > 0) throw new GradingError(describeMissing(lab, open), ['drop', 'award', 'testsFrom']);
   return plan;
 }
 
@@ -240,7 +240,7 @@ export function planAssignment(input: PlanInput): LabPlan {
       plan.moved?.some((test) => test.id === id),
   );
   const stray = [...drop, ...award].find((pattern) => !remedied.some((id) => matchesPattern(id, pattern)));
-  if (stray !== undefined) throw new GradingError(msg`"${stray}" isn't a test of this assignment.`);
+  if (stray !== undefined) throw new GradingError(msg`"${stray}" isn't a test of this assignment.`, [stray]);
   const lab = { ...plan.lab, parts: input.lab.parts };
   return plan.search ? { ...plan, search: narrowSearch(plan.search, lab, testsOf(plan.lab)) } : plan;
 }
@@ -342,7 +342,10 @@ function remediesOf(
   const [dropped, awarded] = [matching(drop), matching(award)];
   const both = dropped.find((id) => awarded.includes(id));
   if (both !== undefined)
-    throw new GradingError(msg`${both} is listed under both "drop" and "award". Choose one.`);
+    throw new GradingError(msg`${both} is listed under both "drop" and "award". Choose one.`, [
+      'drop',
+      'award',
+    ]);
   return { dropped, awarded };
 }
 
@@ -360,9 +363,12 @@ function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig)
       msg`${lab.title}: part ${firstSteps.id} isn't graded. Leave it out of the settings.`,
     );
   if (unknown !== undefined)
-    throw new GradingError(msg`${lab.title} has no part "${unknown}"; it has ${letters.join(', ')}.`);
+    throw new GradingError(msg`${lab.title} has no part "${unknown}"; it has ${letters.join(', ')}.`, [
+      unknown,
+    ]);
   for (const pattern of patternsOf(config)) {
-    if (pattern.startsWith('!')) throw new GradingError('To leave a test out, list its id under "drop".');
+    if (pattern.startsWith('!'))
+      throw new GradingError('To leave a test out, list its id under "drop".', ['drop']);
     if (hasMatch(tests, pattern)) continue;
     // `--test` takes part of an id, and the report's columns show only its end.
     const meant = [
@@ -375,6 +381,6 @@ function checkNames(lab: LabInfo, tests: readonly TestInfo[], config: LabConfig)
       meant.length > 0
         ? msg`Did you mean ${[...new Set(meant)].join(', ')}?`
         : '`lockstep labs LAB --tests` lists the tests.';
-    throw new GradingError(msg`${lab.title} has no test "${pattern}". ${advice}`);
+    throw new GradingError(msg`${lab.title} has no test "${pattern}". ${advice}`, [pattern]);
   }
 }

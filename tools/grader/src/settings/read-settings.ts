@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { MIN_SECRET_LENGTH } from '@lockstep/runs';
 import { dirname, resolve } from 'node:path';
 import { parse } from 'yaml';
@@ -53,9 +53,10 @@ function validated<T>(schema: ZodType<T>, data: unknown, locate: SettingLocator)
   const { issues } = parsed.error;
   // A misspelled key also causes a missing one.
   const issue = issues.find(({ code }) => code === 'unrecognized_keys') ?? issues[0];
-  const place = issue?.path.join('.') ?? '';
-  const what = issue === undefined ? 'the format is invalid' : sentenceOn(issue);
-  throw new GradingError(locate(issue?.path ?? [], `${place === '' ? '' : `at "${place}": `}${what}.`));
+  const path = issue?.path ?? [];
+  const problem = issue === undefined ? 'the format is invalid.' : sentenceOn(issue);
+  const message = path.length === 0 ? problem : msg`at "${path.join('.')}": ${problem}`;
+  throw new GradingError(locate(path, message, issue?.code === 'unrecognized_keys' ? issue.keys : []));
 }
 
 /** Undoes what copying from a web page or a chat adds: no-break spaces, and a Markdown fence. */
@@ -88,17 +89,17 @@ const KINDS: Readonly<Record<string, string>> = {
   boolean: '`true` or `false`',
 };
 
-function sentenceOn(issue: $ZodIssue): string {
-  if (issue.code === 'invalid_type' && issue.input === undefined) return 'this setting is missing';
+function sentenceOn(issue: $ZodIssue): Text {
+  if (issue.code === 'invalid_type' && issue.input === undefined) return 'this setting is missing.';
   const kind = issue.code === 'invalid_type' ? KINDS[issue.expected] : undefined;
-  if (kind !== undefined) return `expected ${kind}; docs/grading.md has an example`;
-  if (issue.code === 'invalid_union') return 'this value has the wrong form; docs/grading.md has an example';
+  if (kind !== undefined) return msg`expected ${kind}; docs/grading.md has an example.`;
+  if (issue.code === 'invalid_union') return 'this value has the wrong form; docs/grading.md has an example.';
   if (
     issue.code === 'unrecognized_keys' &&
     issue.keys.some((key) => /^(?:drop|award|exclude|skip)/.test(key))
   )
-    return `${issue.message}; "drop" and "award" go under a lab, as in \`raft: { drop: [raft/B/count] }\``;
-  return issue.message;
+    return msg`${issue.message}; "drop" and "award" go under a lab, as in \`raft: { drop: [raft/B/count] }\`.`;
+  return `${issue.message}.`;
 }
 
 /** Reads the course secret. Throws {@link GradingError} if it is missing or too short. */
@@ -109,7 +110,7 @@ export function readSecret(
 ): string | undefined {
   if (secret === undefined || secret === 'none') return undefined;
   const isFile = 'file' in secret;
-  const where = isFile ? resolve(folder, secret.file) : `the variable ${secret.env}`;
+  const where = isFile ? resolve(folder, secret.file) : msg`the variable ${secret.env}`;
   // A secret is key material, so any bytes will do. Decoding it as a text file would change some courses' seeds.
   const text = (
     isFile ? readBytes(resolve(folder, secret.file)).toString('utf8') : (env[secret.env] ?? '')

@@ -35,6 +35,7 @@ export function planSearch(lab: LabInfo, { search }: LabConfig): SearchPlan | un
   if ((lab.searched ?? []).length === 0)
     throw new GradingError(
       msg`${lab.title} has no random scenarios to search. Remove "search" for this lab.`,
+      ['search'],
     );
   const test: TestInfo = {
     id: searchOf(lab.id),
@@ -55,6 +56,7 @@ export function narrowSearch(search: SearchPlan, lab: LabInfo, graded: readonly 
   if (searched.length === 0)
     throw new GradingError(
       msg`The search of ${lab.id} needs a later part than you grade here. Remove "search".`,
+      ['search'],
     );
   return searched.length === lab.searched?.length
     ? search

@@ -54,6 +54,7 @@ export function withoutReweighing(
     throw new GradingError(
       msg`${lab.title}: only the final points of ${catalogue.version} are recorded, so "weight", "parts" and
           "points" can't change. Undo the change, or add "testsFrom: ${lockstepVersion()}".`,
+      ['weight', 'parts', 'points'],
     );
 
   const finalParts = Object.entries(parts).map(([part, worth]) => [part, totalOf(part) || worth] as const);

@@ -1,4 +1,4 @@
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import type { GradingConfig } from '../formats/schema.ts';
 import { GradingError } from '../formats/grading-error.ts';
 import type { Extension, RosterEntry } from '../formats/roster-entry.ts';
@@ -54,11 +54,12 @@ function parseDue(text: string, named?: string): { dueMs: number; zone: string }
   const time = text.replace(ZONE_NAME, '');
   const zone = bracketed ?? bare ?? named ?? OFFSET.exec(time)?.[1];
   if (zone !== undefined && !isZone(zone))
-    throw new GradingError(msg`"${zone}" isn't a known time zone. Use a name such as Europe/Berlin.`);
+    throw new GradingError(msg`"${zone}" isn't a known time zone. Use a name such as Europe/Berlin.`, [zone]);
   const dueMs = zone === undefined ? undefined : parseDateTime(time, zone);
   if (zone === undefined || dueMs === undefined) {
     throw new GradingError(
       msg`"${text}" isn't a valid due date. Give a date, time and zone, such as 2026-10-01T23:59:59+02:00.`,
+      [text],
     );
   }
   return { dueMs, zone };
@@ -137,13 +138,13 @@ export function lateness(handedInMs: number, extraDays: number, policy: LatePoli
 }
 
 /** Says how late work is, as in `3 days` or `5 hours`. */
-export function timeLate({ days, hours }: Lateness): string {
+export function timeLate({ days, hours }: Lateness): Text {
   return hours === undefined ? pluralize(days, 'day') : pluralize(hours, 'hour');
 }
 
 /** The same for a table's cell, as in `3 d late`. */
-export function lateLabel({ days, hours }: Lateness): string {
-  return hours === undefined ? `${days} d late` : `${hours} h late`;
+export function lateLabel({ days, hours }: Lateness): Text {
+  return hours === undefined ? msg`${days} d late` : msg`${hours} h late`;
 }
 
 /** Builds the policy from `grading.yaml`, filling in the defaults. */
@@ -151,7 +152,10 @@ export function latePolicy(late: GradingConfig['late']): LatePolicy | undefined 
   if (late === undefined) return undefined;
   const { due, zone, graceMinutes = 0, freeDays = 0, penaltyPerHour, maxPenalty, lastDay } = late;
   if (penaltyPerHour !== undefined && late.penaltyPerDay !== undefined)
-    throw new GradingError('Set either "penaltyPerDay" or "penaltyPerHour".');
+    throw new GradingError('Set either "penaltyPerDay" or "penaltyPerHour".', [
+      'penaltyPerDay',
+      'penaltyPerHour',
+    ]);
   const { penaltyPerDay = penaltyPerHour === undefined ? 10 : 0 } = late;
   const rest = { graceMinutes, freeDays, penaltyPerDay, ...(lastDay === undefined ? {} : { lastDay }) };
   return {

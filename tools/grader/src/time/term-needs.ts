@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { SubmissionResult } from '../formats/results.ts';
 import type { Lateness, LatePolicy } from './late.ts';
 
@@ -41,7 +41,7 @@ export function lateDayNeedsOf({ termLateDays, late, override }: SubmissionResul
 }
 
 /** Says how many late days are left. A group shares this text, so it's empty if the members' days differ. */
-export function describeDaysLeft({ termLateDays, late }: SubmissionResult): string[] {
+export function describeDaysLeft({ termLateDays, late }: SubmissionResult): Text[] {
   const [left, ...others] = new Set(Object.values(termLateDays?.left ?? {}));
   const isKnown = left !== undefined && others.length === 0 && late?.termDays === undefined;
   if (!isKnown) return [];

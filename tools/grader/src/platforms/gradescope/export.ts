@@ -46,14 +46,15 @@ const NO_SCORE = 'This submission has no score yet. The course staff will review
 
 /** A student can mend these by submitting again. The other doubts may name classmates or hidden tests. */
 function problemsWithUpload({ holds = [], labs }: SubmissionResult): Set<string> {
-  return new Set([
+  const problems = [
     ...labs.flatMap(({ status, reason = [] }) =>
       status === 'missing' || status === 'refused' ? reason : [],
     ),
     ...holds.flatMap(({ reason, text }) =>
       reason === 'unreadable' || reason === 'unclear-files' ? text : [],
     ),
-  ]);
+  ];
+  return new Set(problems.map(String));
 }
 
 function withScore({ results, times }: ExportInput, row: SubmissionResult): string {
@@ -70,7 +71,7 @@ function withScore({ results, times }: ExportInput, row: SubmissionResult): stri
     output: visibleLines(
       [
         ...summary,
-        `Graded with ${pluralize(results.seeds, 'seed')} per test.`,
+        `Graded with ${String(pluralize(results.seeds, 'seed'))} per test.`,
         ...row.labs.flatMap(remarksOn),
       ].join('\n'),
     ),

@@ -49,8 +49,8 @@ function rangesOf({ lateBy }: ListedLateness, timing: Timing): Range[] {
   return [range, { fromMs: range.fromMs + shiftMs, toMs: range.toMs + shiftMs }];
 }
 
-function describeConflict(said: string, ranges: readonly Range[], timing: Timing): Hold {
-  const text = msg`Gradescope counts this as ${said} late, not ${ownLateness(timing)}.`;
+function describeConflict(listed: string, ranges: readonly Range[], timing: Timing): Hold {
+  const text = msg`Gradescope counts this as ${listed} late, not ${ownLateness(timing)}.`;
   if (ranges.every(({ toMs }) => toMs < Math.max(timing.timeMs ?? 0, timing.lastDueMs)))
     return hold('disputed-lateness', text);
   return hold('disputed-lateness', text, "Set `due` in grading.yaml to Gradescope's due date.");

@@ -3,7 +3,7 @@
  * we send times that are too late, and Moodle lets them replace a colleague's grade. If it lies west, Moodle skips our
  * rows. So we compare the times with what we know from elsewhere.
  */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { GradingError } from '../../formats/grading-error.ts';
 import type { Results } from '../../formats/results.ts';
 import { rowOf } from '../../publish/export/fill-column.ts';
@@ -34,7 +34,7 @@ export interface Reading {
 }
 
 /** Throws {@link GradingError} if the worksheet shows another zone. Returns a reminder if it shows none. */
-export function checkZone(reading: Reading, results: Results): string[] {
+export function checkZone(reading: Reading, results: Results): Text[] {
   const { book, zone } = reading;
   if (hasGradeAfterDownload(reading) || hasImportsBeforeExport(reading))
     throw new GradingError(

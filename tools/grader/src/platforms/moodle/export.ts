@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { tokensOf } from '@lockstep/runs';
 import { stringify } from 'csv-stringify/sync';
 import { basename } from 'node:path';
@@ -75,7 +75,7 @@ function fillMoodleWorksheet(input: ExportInput): ExportedFile {
  * In another language, we can't tell "Yes" from "No". Sending every row is safe, because Moodle itself skips a locked
  * grade. The teacher can read the two words, so we quote them.
  */
-function notesOnLocks({ roster, table }: Gradebook, changeable: string): string[] {
+function notesOnLocks({ roster, table }: Gradebook, changeable: string): Text[] {
   const byWord = Map.groupBy(roster, ({ rows: [first = 0] }) => table.rows[first]?.[changeable] ?? '');
   const [rare, common] = [...byWord].toSorted(([, a], [, b]) => a.length - b.length);
   if (rare === undefined || common === undefined || byWord.has(LOCKED)) return [];
@@ -152,7 +152,8 @@ function refuseOtherAssignment({ file, roster }: Gradebook, { results, column }:
   );
   if (!witnesses.some((row) => roster.some(({ id: participant }) => hasParticipant(row, participant))))
     throw new GradingError(
-      msg`Nothing shows that ${file} is the worksheet of ${id}. If it is, name it "${id}.csv", or add --column.`,
+      msg`Nothing shows that ${file} is the worksheet of ${id}. If it is, name it "${id}.csv", or add
+          --column.`,
     );
 }
 

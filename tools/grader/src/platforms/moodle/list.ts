@@ -73,11 +73,11 @@ function rangesOf({ lateBy, due = '' }: ListedLateness, { last, lastDueMs }: Tim
   return lateBy.map(({ fromMs, toMs }) => ({ fromMs: dueMs + fromMs, toMs: dueMs + toMs }));
 }
 
-function describeConflict(said: string, timing: Timing): Hold {
+function describeConflict(listed: string, timing: Timing): Hold {
   const isPunctual = timing.policies.every(({ dueMs }) => (timing.timeMs ?? 0) <= dueMs);
-  const text = msg`Moodle says "${said}", but by the listed time, the work is ${ownLateness(timing)} late.`;
+  const text = msg`Moodle says "${listed}", but by the listed time, the work is ${ownLateness(timing)} late.`;
   if (isPunctual) return hold('marked-late', LATE_BUT_EARLY, CHECK_PROFILE);
-  return hold('disputed-lateness', said === '' ? NOT_MARKED : text, CHECK_PROFILE);
+  return hold('disputed-lateness', listed === '' ? NOT_MARKED : text, CHECK_PROFILE);
 }
 
 /**
@@ -100,7 +100,8 @@ export function timeClaims({ entries, timeMs, last, lastDueMs }: Timing): Platfo
 
   // An earlier deadline costs the same as a later time.
   const readings = [aheadMs, aheadMs - DAY_MS].map((ms) => (isTimeTyped ? timeMs + ms : timeMs - ms));
-  const text = msg`The worksheet's due date (${due}) may be in another time zone than the dates in your own list.`;
+  const text = msg`The worksheet's due date (${due}) may be in another time zone than the dates in your own
+      list.`;
   return [
     {
       claim: claim('deadline', 'list', listedDueMs),

@@ -1,3 +1,4 @@
+import { msg, type Text } from '@lockstep/sentences';
 import { readStart } from '@lockstep/files';
 import { UNREADABLE_WORK } from '@lockstep/runs';
 import { decodeLossy } from '@lockstep/test-harness/decode';
@@ -37,7 +38,7 @@ export interface ChosenAttempt {
   readonly person?: Person;
   /** The uploads of the attempts before the chosen one, if any of them has code. */
   readonly before?: readonly Upload[];
-  readonly notes: readonly string[];
+  readonly notes: readonly Text[];
 }
 
 /** Chooses among the uploads of one student. If the attempts can't be put in order, it returns all uploads. */
@@ -60,11 +61,11 @@ export function chooseAttempt(found: readonly Upload[]): ChosenAttempt {
   );
   const receipt = readReceipt(items.find(({ known }) => known.isReceipt === true));
   const handedIn = receipt.handedIn ?? time;
-  const what =
-    uploads.length > own.length || earlier !== undefined
-      ? ', with the other files of the earlier attempts'
-      : '';
-  const note = `There are ${times.length} attempts. The one from ${time} was graded${what}.`;
+  const isCombined = uploads.length > own.length || earlier !== undefined;
+  const note = isCombined
+    ? msg`There are ${times.length} attempts. The one from ${time ?? ''} was graded, with the other files of
+          the earlier attempts.`
+    : msg`There are ${times.length} attempts. The one from ${time ?? ''} was graded.`;
   return {
     uploads:
       uploads.length > 0 ? uploads : items.map((one) => ({ ...one, known: { ...one.known, typed: 'text' } })),

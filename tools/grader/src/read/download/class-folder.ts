@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { readLimited } from '@lockstep/files';
 import { UNREADABLE_WORK } from '@lockstep/runs';
 import { readdirSync, existsSync, type Dirent } from 'node:fs';
@@ -205,14 +205,14 @@ function problemOf({ exports, folders, archives, files, typed, others }: Pile): 
   return everything.length > 0 ? {} : { problem: whyUnreadable(typed, others) };
 }
 
-function several(problem: string): Problem {
+function several(problem: Text): Problem {
   return { problem, hasSeveral: true };
 }
 
-function whyUnreadable(typed: readonly string[], others: readonly string[]): string {
+function whyUnreadable(typed: readonly string[], others: readonly string[]): Text {
   if (others.length === 0)
-    return msg`The student typed in text or a link instead of uploading a file: ${list(typed)}. Only files can be
-          graded.`;
+    return msg`The student typed in text or a link instead of uploading a file: ${list(typed)}. Only files
+        can be graded.`;
   return msg`Only TypeScript files, Go files and zip or tar archives can be graded. This student handed in
         ${list([...typed, ...others])}.`;
 }
@@ -221,8 +221,8 @@ function whyUnreadable(typed: readonly string[], others: readonly string[]): str
 function remarksOn(
   pile: Pile,
   files: ReadonlyMap<string, readonly string[]>,
-): Remarks & { routineNotes: string[] } {
-  const routineNotes: string[] = [];
+): Remarks & { routineNotes: Text[] } {
+  const routineNotes: Text[] = [];
   const notes = [...(pile.attempt?.notes ?? [])];
   for (const [name, paths] of files) {
     const [path = ''] = paths;
@@ -263,10 +263,10 @@ function typedText(path: string): string {
 /** The most file names that a message lists. */
 const LISTED = 8;
 
-function list(paths: readonly string[]): string {
+function list(paths: readonly string[]): Text {
   const names = paths.slice(0, LISTED).map((path) => show(basename(path)));
   const more = paths.length - names.length;
-  return more === 0 ? names.join(', ') : `${names.join(', ')} and ${more} more`;
+  return more === 0 ? names.join(', ') : msg`${names.join(', ')} and ${more} more`;
 }
 
 /** If the folder holds one archive and no code, returns the archive. Otherwise returns the folder. */

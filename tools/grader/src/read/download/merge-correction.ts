@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError, type Text } from '@lockstep/sentences';
 import { isInOtherLanguage, locateEntry, ownLayersOf } from '@lockstep/runs';
 import { basename, posix } from 'node:path';
 import { othersAfter, overlayFiles, Refusal, show, type Sources } from '@lockstep/test-harness/load';
@@ -13,7 +13,7 @@ import { earlierName } from './renamed-files.ts';
  */
 
 /** The sources to grade, or a sentence that explains why the correction can't be applied. */
-export type MergeResult = { readonly sources: Sources } | { readonly problem: string };
+export type MergeResult = { readonly sources: Sources } | { readonly problem: Text };
 
 /**
  * Merges a correction into a student's earlier sources. A complete correction replaces them.
@@ -58,7 +58,7 @@ function mergeGo(earlier: Sources | undefined, correction: Sources, labs: readon
     return { sources: { ...later, files: overlayFiles(earlier.files, correction.files) } };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    return { problem: error.message };
+    return { problem: textOfError(error) };
   }
 }
 

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { COURSE, UNREADABLE_WORK, workFolder } from '@lockstep/runs';
 import { show, type Sources } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -9,9 +9,9 @@ import { followImports, hashOfCode, plainCode } from './plain-code.ts';
 /** What the teacher should know about other versions of the file that would be graded. */
 export interface OtherVersions {
   /** Set if another version is just as likely to be the student's final work. */
-  readonly problem?: string;
+  readonly problem?: Text;
   /** Set if the graded version is the likely one. */
-  readonly doubt?: string;
+  readonly doubt?: Text;
 }
 
 /**
@@ -49,7 +49,8 @@ export function otherVersions(lab: LabInfo, sources: Sources, graded: string): O
     .join(', ');
   const isInWorkFolder = (path: string): boolean => `/${path}`.endsWith(`/${workFolder(lab)}/${lab.entry}`);
   if (others.some(isInWorkFolder) || (files.has(graded) && isBlank(graded))) {
-    const problem = `There is more than one ${lab.entry}: ${show(graded)}, ${names}. Delete all but the right one.`;
+    const problem = msg`There is more than one ${lab.entry}: ${show(graded)}, ${names}. Delete all but the
+        right one.`;
     return { problem };
   }
   return { doubt: msg`${show(graded)} was graded, but the submission also has ${names}.` };

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { writeFolder, writeWhole } from '@lockstep/files';
 import { isInOtherLanguage, locateEntry, safeFolderName, toJson, type Engine } from '@lockstep/runs';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
@@ -139,7 +139,7 @@ export class Replacements {
     const graded = this.#labs.filter(({ id }) =>
       row?.labs.some(({ lab, status }) => lab === id && status === 'graded'),
     );
-    const unusable = (problem: string, submission = sent): Correction => {
+    const unusable = (problem: Text, submission = sent): Correction => {
       if (graded.length > 0)
         throw new GradingError(msg`The results of ${sent.name} are unchanged. ${problem}`);
       return { submission, keep: () => undefined };
@@ -149,7 +149,7 @@ export class Replacements {
     if (!read.ok) return unusable(read.message);
     const place = placeOf(sent.handin);
     const file = basename(place);
-    if (read.sources.files.size === 0) return unusable(`${show(file)} contains no TypeScript file.`);
+    if (read.sources.files.size === 0) return unusable(msg`${show(file)} contains no TypeScript file.`);
     const { earlier, replaces } = await this.#lastGraded(engine, sent.name, last);
     const correction = withHelperNames(sent.handin, read.sources, earlier, this.#labs);
     const merged = mergeCorrection(earlier, correction, this.#plans);
@@ -313,11 +313,11 @@ export class Replacements {
     );
   }
 
-  #keep(record: Replacement, kept: Sources): void {
+  #keep(record: Replacement, correction: Sources): void {
     const { folder, ...stored } = record;
     const fill = (empty: string): void => {
       const sources = join(empty, basename(this.#sourcesOf(record)));
-      for (const [path, text] of filesToCopy(kept))
+      for (const [path, text] of filesToCopy(correction))
         writeWhole(join(sources, path), text, { isPrivate: true });
       writeWhole(join(empty, RECORD), toJson(stored), { isPrivate: true });
     };
@@ -387,7 +387,7 @@ function modifiedAt(path: string): number {
 }
 
 /** The note on a row whose code came from a correction. */
-export function noteOn(name: string, file: string): string {
+export function noteOn(name: string, file: string): Text {
   const folder = safeFolderName(name);
   return msg`${show(file)} was graded in place of the student's submission. To undo this, delete
         replacements/${folder} from the results folder.`;

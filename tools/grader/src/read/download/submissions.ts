@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { MessageError, msg } from '@lockstep/sentences';
 import { byName, isGoWorkFolder, languageOf, locateEntry, workFolder, type Engine } from '@lockstep/runs';
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
@@ -22,7 +22,7 @@ export interface ClassList {
 }
 
 /** Thrown when there is nothing to grade. The message is meant for the user. */
-export class NothingToGrade extends Error {
+export class NothingToGrade extends MessageError {
   override readonly name = 'NothingToGrade';
 }
 
@@ -130,8 +130,8 @@ function refusePackedClass(folder: string): void {
   const [first] = paths;
   if (first === undefined || paths.some((path) => platformOfArchive(path) === undefined)) return;
   throw new NothingToGrade(
-    msg`${relative(process.cwd(), first)} is a whole class exported from ${platformOfArchive(first)}. Grade
-        that zip instead of its folder, or move it out of the folder.`,
+    msg`${relative(process.cwd(), first)} is a whole class exported from ${platformOfArchive(first) ?? ''}.
+        Grade that zip instead of its folder, or move it out of the folder.`,
   );
 }
 

@@ -1,6 +1,6 @@
 /* Unpacks a platform's download, because other programs may garble the names that identify its students. */
-import { msg } from '@lockstep/sentences';
-import { messageOf, readLimited, writeFolder, writeWhole } from '@lockstep/files';
+import { msg, textOfError, type Text } from '@lockstep/sentences';
+import { readLimited, writeFolder, writeWhole } from '@lockstep/files';
 import { show } from '@lockstep/test-harness/load';
 import { unzipSync, type UnzipFileInfo } from 'fflate/browser';
 import { hash } from 'node:crypto';
@@ -42,7 +42,7 @@ export function unpackClass(zip: string): string {
     if (existsSync(folder)) return folder;
     throw new GradingError(
       msg`${shown(zip)} can't be unpacked. Download it again, into a folder that you can write to. The error
-          was: ${messageOf(error)}`,
+          was: ${textOfError(error)}`,
     );
   }
   return folder;
@@ -85,7 +85,7 @@ export function downloadIdOf(path: string): string | undefined {
 }
 
 /** Names the folders with the unpacked submissions, because a hold may ask the teacher to rename or delete a file. */
-export function notesOnUnpacked(submissions: readonly Submission[]): string[] {
+export function notesOnUnpacked(submissions: readonly Submission[]): Text[] {
   const folders = submissions.flatMap(
     ({ handin }) => IN_UNPACKED.exec(handin.path)?.groups?.['folder'] ?? [],
   );

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { knownPersonOf, personFinder } from './find-people.ts';
 import { GradingError } from '../../formats/grading-error.ts';
 import type { UsedList } from './list-doubts.ts';
@@ -16,9 +16,9 @@ import { plainHeader, plainKey, type Table } from '../../formats/tables.ts';
 export interface ClassLists {
   readonly roster: Roster;
   readonly lists: readonly UsedList[];
-  readonly notes: readonly string[];
+  readonly notes: readonly Text[];
   /** Lines that contradict each other, or that fit no single student. */
-  readonly doubts: readonly string[];
+  readonly doubts: readonly Text[];
   /** The ids that only a typed list has. They are in the roster, because each may fit a submission. */
   readonly strangers: readonly string[];
   /** The ids that only the list of groups has. */
@@ -40,8 +40,8 @@ export function readClassLists(
   const { columns = {} } = config.roster ?? {};
   const files = openLists(config, folder, shared);
   let roster: Roster = [];
-  const notes: string[] = [];
-  const doubts: string[] = [];
+  const notes: Text[] = [];
+  const doubts: Text[] = [];
   const used: UsedList[] = [];
   const typed: RosterEntry[] = [];
   const unknownMembers: string[] = [];
@@ -128,7 +128,7 @@ function isSupplement(table: Table, first: Table | undefined): boolean {
 }
 
 /** A typed time, extension or group adds no student. Its line must fit a submission, or else the grader stops. */
-function noteOnAdded(file: string, unknown: Roster, isTyped: boolean): string[] {
+function noteOnAdded(file: string, unknown: Roster, isTyped: boolean): Text[] {
   const lines = unknown.filter((one) => !isTyped || !isException(one));
   if (lines.length === 0) return [];
   const names = lines.map(({ id, name }) => (name === undefined ? id : `${name} (${id})`));
@@ -137,23 +137,24 @@ function noteOnAdded(file: string, unknown: Roster, isTyped: boolean): string[] 
 }
 
 /** Without their line, a member of a group would get 0 for handing in nothing. */
-function doubtOnMember({ id, name = id, group, place }: RosterEntry, roster: Roster): string[] {
+function doubtOnMember({ id, name = id, group, place = '' }: RosterEntry, roster: Roster): Text[] {
   if (group === undefined) return [];
   const namesakes = roster.filter(({ keys }) => keys.has(plainKey(id)));
   if (namesakes.length > 1)
     return [
-      `${place}: several students are called "${id}". Use one of their ids: ` +
-        `${namesakes.map((one) => one.id).join(', ')}.`,
+      msg`${place}: several students are called "${id}". Use one of their ids:
+          ${namesakes.map((one) => one.id).join(', ')}.`,
     ];
   const meant = findInRoster(roster, [name]);
+  const suggestion = meant === undefined ? '' : msg` Did you mean ${`${meant.name} (${meant.id})`}?`;
   return [
     msg`${place}: "${id}" isn't in the class list. If it's mistyped, correct it. If the student has left the
-        class, remove the line.${meant === undefined ? '' : ` Did you mean ${meant.name} (${meant.id})?`}`,
+        class, remove the line.${suggestion}`,
   ];
 }
 
 /** A typed line may correct a platform's extension. But if it's replaced itself, it looks meant and has no effect. */
-function doubtsOnReplaced(typed: Roster, list: Roster, roster: Roster): string[] {
+function doubtsOnReplaced(typed: Roster, list: Roster, roster: Roster): Text[] {
   return typed.flatMap((earlier) => {
     const own = sameStudent(roster, earlier);
     const differs = (line: RosterEntry, key: 'extraDays' | 'extendedTo'): boolean =>
@@ -163,28 +164,28 @@ function doubtsOnReplaced(typed: Roster, list: Roster, roster: Roster): string[]
         (differs(line, 'extraDays') || differs(line, 'extendedTo')) && sameStudent(roster, line) === own,
     );
     if (own === undefined || later === undefined) return [];
-    return msg`${later.place}: ${own.id} has two extensions (${extensionOf(earlier)}, then ${extensionOf(later)}).
-          Keep only one. The other is in ${earlier.place}.`;
+    const [first = '', second = ''] = [earlier, later].map(extensionOf);
+    return msg`${later.place ?? ''}: ${own.id} has two extensions (${first}, then ${second}). Keep only one.
+        The other is in ${earlier.place ?? ''}.`;
   });
 }
 
 /** Reports the lines of a further list that replace an earlier list's extension. */
-function compare(file: string, roster: Roster, list: Roster): string[] {
-  const notes: string[] = [];
+function compare(file: string, roster: Roster, list: Roster): Text[] {
+  const notes: Text[] = [];
   const extensions = new Map<RosterEntry, string>();
   for (const line of list) {
     const own = sameStudent(roster, line);
     if (own === undefined) continue;
-    refuseOtherStudent(roster, line.place ?? file, own, [line.name, line.email]);
+    const place = line.place ?? file;
+    refuseOtherStudent(roster, place, own, [line.name, line.email]);
     const [before, now] = [extensions.get(own) ?? extensionOf(own), extensionOf(line)];
     if (now === undefined) continue;
     extensions.set(own, now);
     // A date and a number of days replace nothing. If that matters, the grade is held.
     const isSameKind = (own.extendedTo === undefined) === (line.extendedTo === undefined);
     if (before === undefined || before === now || !isSameKind) continue;
-    notes.push(
-      `${line.place}: ${own.id} has two extensions (${before}, then ${now}). The later line counts.`,
-    );
+    notes.push(msg`${place}: ${own.id} has two extensions (${before}, then ${now}). The later line counts.`);
   }
   return notes;
 }
@@ -194,17 +195,17 @@ function compare(file: string, roster: Roster, list: Roster): string[] {
  */
 export function refuseOtherStudent(
   roster: Roster,
-  where: string,
+  where: Text,
   own: RosterEntry,
   names: readonly (string | undefined)[],
 ): void {
   for (const name of names) {
-    const other =
-      name === undefined || own.keys.has(plainKey(name)) ? undefined : findInRoster(roster, [name]);
+    if (name === undefined || own.keys.has(plainKey(name))) continue;
+    const other = findInRoster(roster, [name]);
     if (other !== undefined && other !== own)
       throw new GradingError(
-        `${where}: the id belongs to ${own.name ?? own.id} (${own.id}), but ${name} has the id ${other.id}. ` +
-          'Correct the line.',
+        msg`${where}: the id belongs to ${own.name ?? own.id} (${own.id}), but ${name} has the id
+            ${other.id}. Correct the line.`,
       );
   }
 }

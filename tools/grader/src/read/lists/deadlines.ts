@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { endsBeforeDue, type LatePolicy } from '../../time/late.ts';
 import { extensionOf, type Roster } from './roster.ts';
 
@@ -7,7 +7,7 @@ import { extensionOf, type Roster } from './roster.ts';
  *
  * @param policies the late policy of each lab that has one.
  */
-export function doubtsOnDeadlines(roster: Roster, policies: readonly LatePolicy[]): string[] {
+export function doubtsOnDeadlines(roster: Roster, policies: readonly LatePolicy[]): Text[] {
   // Only a platform's list has a status. Moodle's has a due date for everyone, whatever the settings say.
   const extended = roster.filter((entry) => entry.status === undefined && extensionOf(entry) !== undefined);
   const sections = [...new Set(roster.flatMap(({ sectionDues = [] }) => sectionDues))];
@@ -16,7 +16,7 @@ export function doubtsOnDeadlines(roster: Roster, policies: readonly LatePolicy[
     return [...extended, ...standing, ...sections.map(({ section, place }) => ({ id: section, place }))]
       .slice(0, 1)
       .map(
-        ({ id, place }) =>
+        ({ id, place = '' }) =>
           msg`${place}: ${id} has an extension, but grading.yaml has no due date. Set "due" under "late". If
               late work costs nothing, also set "penaltyPerDay: 0" there.`,
       );
@@ -32,13 +32,13 @@ export function doubtsOnDeadlines(roster: Roster, policies: readonly LatePolicy[
     ...extended
       .filter((entry) => endsBeforeDue(entry, policies))
       .map(
-        ({ id, extendedTo, place }) =>
+        ({ id, extendedTo = '', place = '' }) =>
           msg`${place}: the extension of ${id} ends before the due date (${extendedTo}). Correct or remove it.`,
       ),
     ...sections
       .filter((line) => endsBeforeDue(line, policies))
       .map(
-        ({ section, extendedTo, place }) =>
+        ({ section, extendedTo = '', place }) =>
           msg`${place}: the section "${section}" is due before the class (${extendedTo}). Correct the line,
               or set "due" in grading.yaml to the earliest section's date.`,
       ),

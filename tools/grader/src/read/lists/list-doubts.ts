@@ -1,5 +1,5 @@
 /* Every line of a list counts for the work that is being graded, whatever the teacher meant by its other columns. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { Table } from '../../formats/tables.ts';
 import { otherSettings } from '../../settings/other-settings.ts';
 import type { ReadConfig } from '../../settings/read-settings.ts';
@@ -19,21 +19,23 @@ export interface UsedList {
 }
 
 /** Describes the lists and columns that may not mean what the grader takes them for, each with its remedy. */
-export function doubtsOnLists(read: ReadConfig, lists: readonly UsedList[]): string[] {
+export function doubtsOnLists(read: ReadConfig, lists: readonly UsedList[]): Text[] {
   return [
     ...lists.flatMap((list) => doubtOnSharing(read, list)),
     ...doubtOnColumns(lists, read.config.ignoreColumns ?? []),
   ];
 }
 
-function doubtOnColumns(lists: readonly UsedList[], ignored: readonly string[]): string[] {
+function doubtOnColumns(lists: readonly UsedList[], ignored: readonly string[]): Text[] {
   const unread = lists.flatMap(({ file, table, kind, columns }) =>
     (table === undefined ? [] : likelyGraderColumns(table, [...columns, ...ignored], kind !== 'class')).map(
       (title) => ({ file, kind, title }),
     ),
   );
   if (unread.length === 0) return [];
-  const lines = unread.map(({ file, title }) => msg`${file}: the grader doesn't read the column "${title}".`);
+  const lines: Text[] = unread.map(
+    ({ file, title }) => msg`${file}: the grader doesn't read the column "${title}".`,
+  );
   if (unread.some(({ kind }) => kind !== 'overrides'))
     lines.push(
       'If a column has extensions, submission times or groups, rename it to "extra days", "handed in" or "group".',
@@ -47,7 +49,7 @@ function doubtOnColumns(lists: readonly UsedList[], ignored: readonly string[]):
   ];
 }
 
-function doubtOnSharing(read: ReadConfig, { file, kind, isForOneAssignment }: UsedList): string[] {
+function doubtOnSharing(read: ReadConfig, { file, kind, isForOneAssignment }: UsedList): Text[] {
   if (!isForOneAssignment) return [];
   const users = (read.assignments ?? []).filter(({ ownLists = [] }) => ownLists.includes(file));
   if (users.length > 1)

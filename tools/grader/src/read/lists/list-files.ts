@@ -1,5 +1,5 @@
 /* Opens the lists under `roster`, and checks that each is named in the right place: the term or an assignment. */
-import { msg } from '@lockstep/sentences';
+import { joinTexts, msg, type Text } from '@lockstep/sentences';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { GradingError } from '../../formats/grading-error.ts';
@@ -45,7 +45,8 @@ export function openLists(
     if (readerOfList(file) !== undefined) return { file, table: undefined, namedBy, isClass };
     if (isClass && i > 0 && namedBy !== 'term' && !existsSync(file))
       throw new GradingError(
-        msg`There is no file ${file}. A new list of times and extensions begins with "id,handed in,extra days".`,
+        msg`There is no file ${file}. A new list of times and extensions begins with "id,handed in,extra
+            days".`,
       );
     return { file, table: readRosterTable(file, columns, encoding), namedBy, isClass };
   });
@@ -76,11 +77,10 @@ function refuseUnknownColumns(lists: readonly TableFile[], columns: RosterColumn
     .flat()
     .find((own) => lists.every(({ table }) => ownHeader(table.headers, own) === undefined));
   if (unknown === undefined || lists.length === 0) return;
-  throw new GradingError(
-    lists
-      .map(({ file, table }) => msg`${file} has no column "${unknown}"; it has ${table.headers.join(', ')}.`)
-      .join(' '),
+  const problems = lists.map(
+    ({ file, table }) => msg`${file} has no column "${unknown}"; it has ${table.headers.join(', ')}.`,
   );
+  throw new GradingError(joinTexts(problems, ' '));
 }
 
 /** Finds the students in a list. Throws {@link GradingError}. */
@@ -98,15 +98,17 @@ export function parseList(
     if (table !== undefined && worksheetLayout(table) === undefined) throw sharedTimeError(dated);
     throw new GradingError(
       table === undefined
-        ? msg`${file} has the submissions of one assignment. Name it under that assignment's own "roster" instead.`
-        : msg`${file} is the worksheet of one assignment. Name it under that assignment's own "roster" instead.`,
+        ? msg`${file} has the submissions of one assignment. Name it under that assignment's own "roster"
+              instead.`
+        : msg`${file} is the worksheet of one assignment. Name it under that assignment's own "roster"
+              instead.`,
     );
   }
   const standing = list.roster.find(({ standingDays }) => standingDays !== undefined);
   if (namedBy === 'assignment' && standing !== undefined)
     throw new GradingError(
-      msg`${standing.place}: this standing extension would apply to only one assignment. Move it to a list
-          under the term's "roster".`,
+      msg`${standing.place ?? file}: this standing extension would apply to only one assignment. Move it to
+          a list under the term's "roster".`,
     );
   return list;
 }
@@ -134,9 +136,9 @@ export function isDated(line: RosterEntry): boolean {
   return (extensionOf(line) ?? line.handedIn) !== undefined;
 }
 
-function sharedTimeError({ place }: { readonly place?: string }): GradingError {
+function sharedTimeError({ place = '' }: { readonly place?: Text }): GradingError {
   return new GradingError(
-    `${place}: this time or extension would apply to every assignment. Move it to a list under the ` +
-      `assignment's own "roster". Days that hold for the whole term go in a column "standing days".`,
+    msg`${place}: this time or extension would apply to every assignment. Move it to a list under the
+        assignment's own "roster". Days that hold for the whole term go in a column "standing days".`,
   );
 }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { existsSync } from 'node:fs';
 import { refuseOtherStudent } from './class-lists.ts';
 import { itemNamed } from '../../settings/manual-items.ts';
@@ -9,6 +9,7 @@ import type { RosterColumns } from '../../formats/schema.ts';
 import {
   adviceOnAmount,
   parseAmount,
+  placeOfRow,
   plainKey,
   plainNumber,
   readTable,
@@ -80,7 +81,7 @@ function readOverridesTable(file: string, known: string[], encoding: string | un
 export function readOverrides(file: string, encoding?: string, options: OverridesOptions = {}): Override[] {
   const { roster = [], id = [], items = [] } = options;
   const table = readOverridesTable(file, [...Object.values(COLUMNS), id].flat(), encoding);
-  const { headers, rows, lines } = table;
+  const { headers, rows } = table;
   const names = new Map(
     Object.entries(COLUMNS).map(([column, usual]) => [column, headerFor(headers, usual)]),
   );
@@ -107,14 +108,14 @@ export function readOverrides(file: string, encoding?: string, options: Override
       const header = names.get(column) ?? optional.get(column);
       return header === undefined ? '' : (row[header] ?? '');
     };
-    const where = `${file}, line ${lines[i] ?? i + 2}`;
+    const where = placeOfRow(file, table, i);
     const item = itemNamed(where, cell('test'), items);
     // A teacher may list the whole class first, and fill in the points while reading.
     if (item !== undefined && cell('points') === '') return [];
     const points = shareIn(where, cell('points'));
-    if (cell('student') === '') throw new GradingError(`${where}: an override needs a student.`);
+    if (cell('student') === '') throw new GradingError(msg`${where}: an override needs a student.`);
     if (cell('reason') === '' && item === undefined)
-      throw new GradingError(`${where}: an override needs a reason.`);
+      throw new GradingError(msg`${where}: an override needs a reason.`);
     if (/^\d{1,2}$/.test(cell('reason')))
       throw new GradingError(
         msg`${where}: the reason is "${cell('reason')}". If the points have a decimal comma, write a point
@@ -140,7 +141,7 @@ export function readOverrides(file: string, encoding?: string, options: Override
     const key = `${plainKey(override.student)} ${override.target.toLowerCase()}`;
     if (seen.has(key)) {
       throw new GradingError(
-        `${where}: there is already an override of ${override.target} for ${override.student}.`,
+        msg`${where}: there is already an override of ${override.target} for ${override.student}.`,
       );
     }
     seen.add(key);
@@ -148,35 +149,35 @@ export function readOverrides(file: string, encoding?: string, options: Override
   });
 }
 
-function scopeIn(where: string, text: string): Pick<Override, 'isPersonal'> {
+function scopeIn(where: Text, text: string): Pick<Override, 'isPersonal'> {
   if (text === '') return {};
   if (/^(?:student|group|team)$/i.test(text)) return { isPersonal: text.toLowerCase() === 'student' };
   throw new GradingError(msg`${where}: the scope is "${text}", but must be "student", "group" or empty.`);
 }
 
-function bonusIn(where: string, text: string): Pick<Override, 'isBonus'> {
+function bonusIn(where: Text, text: string): Pick<Override, 'isBonus'> {
   if (/^(?:no|false)?$/i.test(text)) return {};
   if (/^(?:yes|true|x)$/i.test(text)) return { isBonus: true };
   throw new GradingError(msg`${where}: the bonus is "${text}", but must be "yes", "no" or empty.`);
 }
 
-function shareIn(where: string, text: string): Pick<Override, 'points' | 'outOf'> {
+function shareIn(where: Text, text: string): Pick<Override, 'points' | 'outOf'> {
   const [, part, whole] = /^(\S+)\s+(?:out\s+)?of\s+(\S+)$/i.exec(text) ?? [];
   if (part === undefined || whole === undefined) return { points: pointsIn(where, text) };
   const outOf = pointsIn(where, whole);
-  if (outOf === 0) throw new GradingError(`${where}: "${text}" is not a number of points.`);
+  if (outOf === 0) throw new GradingError(msg`${where}: "${text}" is not a number of points.`);
   return { points: pointsIn(where, part), outOf };
 }
 
-function pointsIn(where: string, text: string): number {
+function pointsIn(where: Text, text: string): number {
   if (/^[+\-−–±]\s*\d/.test(text.normalize('NFKC')))
     throw new GradingError(
-      `${where}: "${text}" has a sign, but an override replaces the points instead of adding to them. Write the ` +
-        'points that the student should get.',
+      msg`${where}: "${text}" has a sign, but an override replaces the points instead of adding to them.
+          Write the points that the student should get.`,
     );
   const points = parseAmount(text);
   if (points !== undefined) return points;
-  throw new GradingError(`${where}: "${text}" is not a number of points.${adviceOnAmount(text)}`);
+  throw new GradingError(msg`${where}: "${text}" is not a number of points.${adviceOnAmount(text)}`);
 }
 
 /**

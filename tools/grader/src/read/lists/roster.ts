@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { Extension, RosterEntry } from '../../formats/roster-entry.ts';
 import { parseDateTime, withPlainDates } from '../../time/date-times.ts';
 import { participantNumber, worksheetLayout } from '../../platforms/moodle/worksheet.ts';
@@ -10,6 +10,7 @@ import { GradingError } from '../../formats/grading-error.ts';
 import {
   adviceOnAmount,
   parseAmount,
+  placeOfRow,
   plainKey,
   plainNumber,
   readTable,
@@ -24,9 +25,9 @@ export type Roster = readonly RosterEntry[];
 export interface ReadRoster {
   readonly roster: Roster;
   /** Notes for the teacher about skipped rows, and about the line that counts. */
-  readonly notes: readonly string[];
+  readonly notes: readonly Text[];
   /** Lines that contradict each other. */
-  readonly doubts: readonly string[];
+  readonly doubts: readonly Text[];
   /** The headers of the columns that were read. */
   readonly columns: readonly string[];
 }
@@ -58,14 +59,14 @@ export function parseRoster(
 ): ReadRoster {
   const at = placesIn(file, table, columns, isFirst);
   const { keys, ...places } = at;
-  const notes: string[] = [];
-  const doubts: string[] = [];
+  const notes: Text[] = [];
+  const doubts: Text[] = [];
   const entries = new Map<string, RosterEntry>();
   const left: string[] = [];
   const lines = withResolvedDates(table.rows, [at.handedIn, at.extraDays, at.extendedTo, at.dueDate]);
   const rows = lines.flatMap((line, i) => rowsOfMembers(line, at).map((row) => [i, row] as const));
   for (const [i, row] of rows) {
-    const where = `${file}, line ${table.lines[i] ?? i + 2}`;
+    const where = placeOfRow(file, table, i);
     const name = nameOf(row, at);
     if (isNoStudent(row, name, at)) {
       refuseNameless(where, row, name, at);
@@ -87,12 +88,14 @@ export function parseRoster(
     entries.set(key, before === undefined ? entry : merged(where, before, entry));
   }
   // An empty roster would silently turn off the checks for missing and late work.
+  const [header, skipped] = [table.titles.join(', '), left.join(', ')];
   if (entries.size === 0 && isFirst)
     throw new GradingError(
-      `${file} has no students under its header ` +
-        `(${table.titles.join(', ')})${left.length > 0 ? `; skipped as non-students: ${left.join(', ')}` : ''}.`,
+      left.length === 0
+        ? msg`${file} has no students under its header (${header}).`
+        : msg`${file} has no students under its header (${header}); skipped as non-students: ${skipped}.`,
     );
-  if (left.length > 0) notes.push(msg`${file}: skipped as non-students: ${left.join(', ')}.`);
+  if (left.length > 0) notes.push(msg`${file}: skipped as non-students: ${skipped}.`);
   const read = [...keys, ...Object.values(places)].filter((header) => header !== undefined);
   return { roster: [...entries.values()], notes, doubts, columns: read };
 }
@@ -193,7 +196,7 @@ export function ownHeader(headers: readonly string[], own: RosterColumns['id'] =
 }
 
 /** A time or an extension on a line without an id would apply to no student. */
-function refuseNameless(where: string, row: TableRow, name: string, at: Places): void {
+function refuseNameless(where: Text, row: TableRow, name: string, at: Places): void {
   if (SUM.test(name) || STAFF.test(cell(row, at.role)) || at.keys.some((key) => cell(row, key) !== ''))
     return;
   const value = [at.extraDays, at.extendedTo, at.handedIn, at.standingDays]
@@ -202,7 +205,7 @@ function refuseNameless(where: string, row: TableRow, name: string, at: Places):
   // A line that has only a number of days is the sum of its column.
   if (value !== undefined && (name + cell(row, at.section) !== '' || parseAmount(value) === undefined))
     throw new GradingError(
-      `${where}: there is no id, so "${value}" would count for nobody. Add the student's id.`,
+      msg`${where}: there is no id, so "${value}" would count for nobody. Add the student's id.`,
     );
 }
 
@@ -232,7 +235,7 @@ function nameOf(row: TableRow, { name, first, last }: Places): string {
   return isLast ? `${given} ${whole}` : whole || [given, cell(row, last)].join(' ').trim();
 }
 
-function entryOf(where: string, row: TableRow, at: Places, index: number): RosterEntry | undefined {
+function entryOf(where: Text, row: TableRow, at: Places, index: number): RosterEntry | undefined {
   const [name, email] = [nameOf(row, at), cell(row, at.email)];
   const ids = at.keys.map((header) => plainNumber(cell(row, header)));
   // Gradescope and GitHub leave the first id column empty if they don't know the id.
@@ -240,7 +243,9 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
   if (id === undefined || id === '') return undefined;
   const rounded = ids.find((one) => /^\d([.,]\d+)?E\+\d+$/i.test(one));
   if (rounded !== undefined)
-    throw new GradingError(`${where}: a spreadsheet has rounded the id "${rounded}". Export the list again.`);
+    throw new GradingError(
+      msg`${where}: a spreadsheet has rounded the id "${rounded}". Export the list again.`,
+    );
   const [group, github] = [plainNumber(cell(row, at.group)), plainNumber(cell(row, at.github))];
   const repository = repositoryOf(row, at);
   const [status = '', ...remarks] = cell(row, at.status).split(' - ');
@@ -289,16 +294,12 @@ function entryOf(where: string, row: TableRow, at: Places, index: number): Roste
   };
 }
 
-function forTheTerm(
-  where: string,
-  row: TableRow,
-  at: Places,
-): Pick<RosterEntry, 'standingDays' | 'sections'> {
+function forTheTerm(where: Text, row: TableRow, at: Places): Pick<RosterEntry, 'standingDays' | 'sections'> {
   const [text, section] = [cell(row, at.standingDays), cell(row, at.section)];
   const days = daysIn(text) ?? -1;
   // A spreadsheet keeps a date as a large number.
   if (days < 0 || days >= 1000)
-    throw new GradingError(`${where}: "${text}" isn't a number of extra days.${adviceOnAmount(text)}`);
+    throw new GradingError(msg`${where}: "${text}" isn't a number of extra days.${adviceOnAmount(text)}`);
   return { ...(days > 0 && { standingDays: days }), ...(section !== '' && { sections: [section] }) };
 }
 
@@ -321,7 +322,7 @@ const NO_TIME = /^(?:[-–—]|no|none|n\/a)?$/i;
 
 /** Reads a line's submission time and extension. Throws {@link GradingError}. */
 export function timesOf(
-  where: string,
+  where: Text,
   row: TableRow,
   at: Partial<Places>,
 ): Pick<RosterEntry, 'handedIn' | 'extraDays' | 'extendedTo'> {
@@ -331,11 +332,11 @@ export function timesOf(
   const isDate = /\d{4}/.test(extra) && (daysIn(extra) ?? Infinity) >= 1000;
   const extraDays = isDate ? 0 : daysIn(extra);
   if (extraDays === undefined || extraDays < 0)
-    throw new GradingError(`${where}: "${extra}" isn't a number of extra days.${adviceOnAmount(extra)}`);
+    throw new GradingError(msg`${where}: "${extra}" isn't a number of extra days.${adviceOnAmount(extra)}`);
   if (extraDays > 0 && /hours|\bhrs\b|\(h\)/i.test(at.extraDays ?? ''))
     throw new GradingError(
-      `${where}: an extension can't be in hours. Name the column "extra days", and give days or the new date and ` +
-        'time. Then remove "extraDays" from "columns" in grading.yaml.',
+      msg`${where}: an extension can't be in hours. Name the column "extra days", and give days or the new
+          date and time. Then remove "extraDays" from "columns" in grading.yaml.`,
     );
   const dueDate = cell(row, at.dueDate);
   // In Moodle, an extension replaces the due date. Extra days count from the class's due date.
@@ -367,9 +368,9 @@ function repositoryOf(row: TableRow, { repository }: Places): string {
  * Merges two lines for the same student, who may have two sections, submissions or extensions. The result has the
  * latest submission, and the extension from the later line.
  */
-function merged(where: string, one: RosterEntry, other: RosterEntry): RosterEntry {
+function merged(where: Text, one: RosterEntry, other: RosterEntry): RosterEntry {
   if (one.name !== undefined && other.name !== undefined && one.name !== other.name)
-    throw new GradingError(`${where}: ${one.name} and ${other.name} have the same id, "${one.id}".`);
+    throw new GradingError(msg`${where}: ${one.name} and ${other.name} have the same id, "${one.id}".`);
   const timeOf = ({ handedIn = '' }: RosterEntry): number => parseDateTime(handedIn, 'Z') ?? -Infinity;
   const both = timeOf(other) > timeOf(one) ? { ...one, ...other } : { ...other, ...one };
   const { extraDays: _, extendedTo: __, ...rest } = both;
@@ -401,24 +402,25 @@ function differ(one: unknown, other: unknown): boolean {
 }
 
 /** Classroom 50 lists every submission, so several times are normal there. */
-function noteOnTwoTimes(where: string, one: RosterEntry, other: RosterEntry): string[] {
+function noteOnTwoTimes(where: Text, one: RosterEntry, other: RosterEntry): Text[] {
   if (!differ(one.handedIn, other.handedIn) || other.submissionTag !== undefined) return [];
-  return [`${where}: ${one.id} has two submission times. The later time counts.`];
+  return [msg`${where}: ${one.id} has two submission times. The later time counts.`];
 }
 
 /** A second extension may replace the first or add to it, and only the teacher knows which. */
-function conflicts(where: string, one: RosterEntry, other: RosterEntry): string[] {
+function conflicts(where: Text, one: RosterEntry, other: RosterEntry): Text[] {
   const doubts = [
     [extensionOf(one), extensionOf(other)],
     [one.standingDays, other.standingDays],
   ]
     .filter(([first, second]) => differ(first, second))
     .map(
-      ([first, second]) =>
+      ([first = '', second = '']) =>
         msg`${where}: ${one.id} has two extensions (${first}, then ${second}). Keep only one.`,
     );
+  const [first = '', second = ''] = [one.group, other.group];
   if (differ(one.group, other.group))
-    doubts.push(msg`${where}: ${one.id} is in two groups (${one.group} and ${other.group}). Keep only one.`);
+    doubts.push(msg`${where}: ${one.id} is in two groups (${first} and ${second}). Keep only one.`);
   return doubts;
 }
 

@@ -1,10 +1,10 @@
 /* A list of sections gives each a due date of its own. The class list says who is in which. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { withoutZeros } from '@lockstep/runs';
 import { GradingError } from '../../formats/grading-error.ts';
 import type { SectionDue } from '../../formats/roster-entry.ts';
 import type { RosterColumns } from '../../formats/schema.ts';
-import { plainNumber, type Table } from '../../formats/tables.ts';
+import { placeOfRow, plainNumber, type Table } from '../../formats/tables.ts';
 import { parseExtension } from '../../time/date-times.ts';
 import * as usual from './roster-columns.ts';
 import { extensionOf, ownHeader, timesOf, withResolvedDates, type Roster } from './roster.ts';
@@ -36,7 +36,7 @@ export function parseSections(file: string, table: Table, columns: RosterColumns
   };
   const lines = new Map<string, SectionDue>();
   for (const [i, row] of withResolvedDates(table.rows, Object.values(at)).entries()) {
-    const place = `${file}, line ${table.lines[i] ?? i + 2}`;
+    const place = placeOfRow(file, table, i);
     const line: SectionDue = { section: row[name] ?? '', place, ...timesOf(place, row, at) };
     const { section, extendedTo } = line;
     if (extendedTo !== undefined && parseExtension(extendedTo, { zone: 'Z', dueMs: 0 }) === undefined)
@@ -55,10 +55,7 @@ export function parseSections(file: string, table: Table, columns: RosterColumns
  *
  * @param all the lines of all lists. A later line replaces an earlier one for the same section.
  */
-export function withSections(
-  roster: Roster,
-  all: readonly SectionDue[],
-): { roster: Roster; doubts: string[] } {
+export function withSections(roster: Roster, all: readonly SectionDue[]): { roster: Roster; doubts: Text[] } {
   const lines = [...new Map(all.map((line) => [keyOf(line.section), line])).values()];
   const cells = [...new Set(roster.flatMap(({ sections = [] }) => sections))].sort();
   const empty = lines.filter(({ section }) => !isIn(cells, section));
@@ -78,11 +75,12 @@ export function hasUnknownSection(entries: Roster, roster: Roster): boolean {
   return isUnlisted && roster.some(({ sectionDues }) => sectionDues !== undefined);
 }
 
-function describeEmpty({ place, section }: SectionDue, cells: readonly string[]): string {
+function describeEmpty({ place, section }: SectionDue, cells: readonly string[]): Text {
   if (cells.length === 0)
     return msg`${place}: nobody is in the section "${section}". Add a column "section" to the class list.`;
   const known = `${cells.slice(0, 8).join(' | ')}${cells.length > 8 ? ' …' : ''}`;
-  return msg`${place}: nobody is in the section "${section}". Correct or remove the line. The class list has: ${known}`;
+  return msg`${place}: nobody is in the section "${section}". Correct or remove the line. The class list
+      has: ${known}`;
 }
 
 /** Canvas joins a student's sections as `A and B` or `A, B, and C`, in the teacher's language. */

@@ -2,7 +2,7 @@
  * The term's late days. Each result records which days would save it points, so the balance can be worked out anew
  * from the first assignment on, whatever was graded last.
  */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { sum } from '@lockstep/runs';
 import { existsSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
@@ -31,9 +31,9 @@ export interface TermDays {
   /** The folders of those assignments, relative to this grading's. */
   readonly earlier?: readonly string[];
   /** What the balance leaves out or assumes. */
-  readonly notes?: readonly string[];
+  readonly notes?: readonly Text[];
   /** Reasons why the balance may be wrong for the whole class. */
-  readonly doubts?: readonly string[];
+  readonly doubts?: readonly Text[];
   /** The students whose grade in an earlier assignment is held, so that their balance isn't known. */
   readonly unsettled?: readonly Person[];
 }
@@ -78,7 +78,8 @@ export function readTermDays(
     const { name, dueMs } = read.assignments?.find((one) => one.results === folder) ?? {};
     if (results === undefined && name !== undefined)
       throw new GradingError(
-        msg`The term's allowance for late work depends on ${name}. Grade it first, into ${displayPath(folder)}.`,
+        msg`The term's allowance for late work depends on ${name}. Grade it first, into
+            ${displayPath(folder)}.`,
       );
     if (results === undefined)
       throw new GradingError(
@@ -113,7 +114,7 @@ function refuseOtherUnit(results: Results, { unit }: TermDays, folder: string): 
 }
 
 /** Asks for a regrade of results whose late days are out of date. */
-function otherPolicyNote(folder: string): string {
+function otherPolicyNote(folder: string): Text {
   return msg`${displayPath(folder)} has another due date or late penalty than the settings. Grade it again.`;
 }
 
@@ -129,7 +130,7 @@ function placeInTerm(
   out: string,
   { isOwn, isDryRun }: TermContext,
   own: string | undefined,
-): { earlier: readonly string[]; notes: string[]; doubts?: string[] } {
+): { earlier: readonly string[]; notes: Text[]; doubts?: Text[] } {
   const before = (folder: string): string[] => folders.slice(0, folders.indexOf(folder));
   if (folders.includes(out) || folders.length === 0) return { earlier: before(out), notes: [] };
   const all = folders.map((folder) => ({ folder, results: resultsIn(folder) }));
@@ -232,7 +233,7 @@ function outdatedIn(results: Results, term: TermDays): { points: string[]; left:
   return { points: [...points], left: [...left] };
 }
 
-function outdatedNote(folder: string, { termLateDays }: Results, students: readonly string[]): string {
+function outdatedNote(folder: string, { termLateDays }: Results, students: readonly string[]): Text {
   const who = students.join(', ');
   return termLateDays?.unit
     ? msg`The late hours in ${displayPath(folder)} are out of date for ${who}. Grade that assignment again.`
@@ -240,7 +241,7 @@ function outdatedNote(folder: string, { termLateDays }: Results, students: reado
 }
 
 /** Notices an assignment that was also graded into another assignment's folder. */
-function notesOnRepeats(folders: readonly string[]): string[] {
+function notesOnRepeats(folders: readonly string[]): Text[] {
   const seen = new Map<string, string>();
   for (const folder of folders) {
     const results = resultsIn(folder);
@@ -272,7 +273,7 @@ function hasOtherPolicy(
 }
 
 /** Names the term's results that no longer agree with the assignments before them, or with the settings. */
-export function notesOnOutdatedTerm(read: ReadConfig, { days, extra = [] }: TermDays): string[] {
+export function notesOnOutdatedTerm(read: ReadConfig, { days, extra = [] }: TermDays): Text[] {
   let term: TermDays = { days, extra, used: [] };
   const notes = notesOnRepeats(foldersOf(read));
   for (const folder of foldersOf(read)) {
@@ -287,7 +288,7 @@ export function notesOnOutdatedTerm(read: ReadConfig, { days, extra = [] }: Term
 }
 
 /** Checks results against the earlier assignments. Throws {@link GradingError} if any late days are wrong. */
-export function checkTermDays(results: Results, folder: string): string[] {
+export function checkTermDays(results: Results, folder: string): Text[] {
   if (results.termLateDays === undefined) return [];
   const { earlier, ...allowance } = results.termLateDays;
   let term: TermDays = { ...allowance, used: [] };

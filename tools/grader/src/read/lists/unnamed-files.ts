@@ -1,5 +1,5 @@
 /* The grader reads only the files that it's given, so a file that the teacher forgot to name would change no grade. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { tokensOf, withoutZeros } from '@lockstep/runs';
 import { dirname, extname, join, relative, resolve, sep } from 'node:path';
 import { GradingError } from '../../formats/grading-error.ts';
@@ -84,7 +84,7 @@ const KINDS: readonly Kind[] = [
  *
  * @param purpose for an export, the teacher downloads the platform's lists again, so those don't count then.
  */
-export function doubtsOnUnnamedLists(read: ReadConfig, purpose: 'grading' | 'export'): string[] {
+export function doubtsOnUnnamedLists(read: ReadConfig, purpose: 'grading' | 'export'): Text[] {
   const { config, folder } = read;
   const tableOf = (file: string): Table | undefined => {
     if (readerOfList(file) !== undefined) return undefined;
@@ -144,11 +144,7 @@ function wordsForThisWork(stem: string, { assignment, assignments = [] }: ReadCo
   return isForOthers ? undefined : words.replace(/ \d+(?= )/g, '').trim();
 }
 
-function describeUnnamed(
-  file: string,
-  { what, setting, isForTerm }: Kind,
-  { assignment }: ReadConfig,
-): string {
+function describeUnnamed(file: string, { what, setting, isForTerm }: Kind, { assignment }: ReadConfig): Text {
   const key = assignment === undefined || isForTerm ? setting : `assignments: NAME: ${setting}`;
   return msg`${relative(process.cwd(), file)} seems to list ${what}, but it isn't used. If it counts, name it in
         grading.yaml under "${key}". Otherwise, move it to another folder.`;
@@ -168,11 +164,12 @@ function isProse(table: Table): boolean {
 }
 
 /** Describes the settings in these folders, for a grading without `--config`. */
-export function describeUnnamedConfigs(folders: readonly string[]): string[] {
+export function describeUnnamedConfigs(folders: readonly string[]): Text[] {
   return [...new Set(folders.map((folder) => resolve(folder)))].flatMap((folder) =>
     filesIn(folder, /^grading.*\.ya?ml$/i).map((name) => {
       const file = relative(process.cwd(), join(folder, name));
-      return msg`${file} isn't used. If you wrote it, pass it with --config. Otherwise, move it to another folder.`;
+      return msg`${file} isn't used. If you wrote it, pass it with --config. Otherwise, move it to another
+          folder.`;
     }),
   );
 }
