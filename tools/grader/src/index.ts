@@ -56,6 +56,8 @@ export { scoreLab } from './score/score-lab.ts';
 export type { ScoringOptions } from './score/score-lab.ts';
 export { previousClassResults, resultsToUpdate, isGradedForReal } from './grade/regrade.ts';
 export type { FolderGrade, FolderOptions } from './grade/grade-folder.ts';
+export { rowInEnglish, toStoredResults } from './formats/phrases.ts';
+export { firstLine } from './formats/texts.ts';
 export { readResults } from './formats/read-results.ts';
 export { checkResultsFolder } from './publish/folder/own-files.ts';
 export { ResultsFolder } from './publish/folder/results-folder.ts';

@@ -1,10 +1,11 @@
 import * as z from 'zod';
+import { textSchema } from './texts.ts';
 
 /** What the search for similar code covered in one lab, as the results record it. */
 export const coverageSchema = z.strictObject({
   lab: z.string(),
   compared: z.array(z.string()).describe('The submissions whose code was compared, at least in part.'),
-  known: z.array(z.string()).describe('The other solutions that they were compared with.'),
+  known: z.array(textSchema).describe('The other solutions that they were compared with.'),
   givenPercent: z.int().describe("How much of the class's code was left out because students were given it."),
   commonPercent: z.int().describe('How much of it was left out between classmates because it is common.'),
   gaps: z

@@ -1,14 +1,15 @@
 /* A grade is settled or held. A held grade has the status `not-graded`, and no export states it. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import * as z from 'zod';
 import { claim, claimSchema } from './claims.ts';
+import { textSchema } from './texts.ts';
 
 /** What the teacher reads about a reason to hold a grade. */
 interface ReasonText {
   /** The heading of the students who are held for this reason. */
   readonly title: string;
   /** The step that settles the grade. */
-  readonly advice: string;
+  readonly advice: Text;
   /** The step may be to override the total, so the list explains how. */
   readonly mayOverride?: true;
 }
@@ -20,7 +21,8 @@ const OWN_LIST = 'Use a CSV file with a column "id", and name it last in the ass
 export const LIST_THAT_TIME = msg`If that time counts, list it in a column "handed in". ${OWN_LIST}`;
 
 /** The step for code that was put back, if its first time is unknown. */
-export const LIST_FIRST_TIME = msg`List the time of its first upload in a column "handed in", or accept the points. ${OWN_LIST}`;
+export const LIST_FIRST_TIME = msg`List the time of its first upload in a column "handed in", or accept the points.
+  ${OWN_LIST}`;
 
 /** The reasons to hold a grade, in the order of the teacher's list. Results store the ids, so never rename one. */
 export const HOLD_REASONS = {
@@ -199,8 +201,8 @@ export function isAboutOwner(reason: HoldReason): boolean {
 /** One doubt about a student's grade. */
 export const holdSchema = z.strictObject({
   reason: holdReasonSchema.describe('A stable id, which `accept` in `grading.yaml` uses too.'),
-  text: z.string().describe("What is doubtful. It's for the teacher, and may name other students."),
-  advice: z.string().describe('The step that settles the grade.'),
+  text: textSchema.describe("What is doubtful. It's for the teacher, and may name other students."),
+  advice: textSchema.describe('The step that settles the grade.'),
   lab: z.string().exactOptional().describe('Present if the doubt concerns only this lab.'),
   claims: z
     .array(claimSchema)
@@ -221,7 +223,7 @@ export type Hold = z.infer<typeof holdSchema>;
  *
  * @param advice replaces the reason's usual advice.
  */
-export function hold(reason: HoldReason, text: string, advice: string = HOLD_REASONS[reason].advice): Hold {
+export function hold(reason: HoldReason, text: Text, advice: Text = HOLD_REASONS[reason].advice): Hold {
   return { reason, text, advice };
 }
 

@@ -5,56 +5,18 @@ import {
   deductionSchema,
   raceCheckSchema,
 } from '@lockstep/runs';
-import { doubtSchema, explanationSchema, phraseSchema, type Failure } from '@lockstep/test-harness/trace';
+import { phraseSchema, type Failure } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
 import { commitRuleSchema, commitSchema } from './commit.ts';
 import { coverageSchema } from './coverage.ts';
 import { holdSchema } from './holds.ts';
 import { needSchema, settledWorkSchema } from './settled-work.ts';
 import { recordedTermsSchema } from './terms.ts';
+import { testFailureSchema } from './test-failure.ts';
+import { textSchema } from './texts.ts';
 
 /** The version of `results.json`. It changes when an old reader would misread the new format. */
 export const RESULTS_VERSION = 'lockstep-results/2';
-
-const failure = z
-  .strictObject({
-    kind: z
-      .enum(['safety', 'liveness', 'budget', 'crash', 'hang', 'not-reached'])
-      .describe(
-        'The kind of failure. `not-reached` means that every run passed, but the situation that the test is ' +
-          "meant to check didn't occur.",
-      ),
-    property: z.string().describe('The name of the violated property.'),
-    message: z.string(),
-    phrase: phraseSchema.exactOptional(),
-    seed: z
-      .string()
-      .exactOptional()
-      .describe('The failing seed. Absent if seeds are hidden or no single run shows the failure.'),
-    traceHash: z.string().exactOptional().describe("The hash of that seed's trace, if the run has a file."),
-    node: z.string().exactOptional(),
-    atMs: z.number().exactOptional().describe('Virtual time of the failure in ms.'),
-    stack: z.string().exactOptional().describe("The submission's own stack frames, if its code threw."),
-    notImplemented: z.literal(true).exactOptional(),
-    doubt: doubtSchema.exactOptional(),
-    explanation: explanationSchema
-      .exactOptional()
-      .describe(
-        'The first internal invariant that was violated. It usually breaks before the reported violation, ' +
-          'and is closer to the cause.',
-      ),
-    artefact: z
-      .string()
-      .exactOptional()
-      .describe('The path of the failure file, relative to results.json. Pass it to `lockstep replay`.'),
-    privateRun: z
-      .strictObject({ artefact: z.string(), explanation: explanationSchema.exactOptional() })
-      .exactOptional()
-      .describe('The same two fields for a run whose seed is hidden. No export has them.'),
-  })
-  .describe(
-    'Why the test failed on its first failing seed. A general test reports its most serious failure.',
-  );
 
 const override = z
   .strictObject({
@@ -117,8 +79,8 @@ const test = z.strictObject({
     .strictObject({ low: z.number(), high: z.number() })
     .describe('The 95 % Wilson interval for the true pass rate, estimated from these runs.'),
   override: override.exactOptional(),
-  failure: failure.exactOptional(),
-  note: z.string().exactOptional(),
+  failure: testFailureSchema.exactOptional(),
+  note: textSchema.exactOptional(),
 });
 
 const gradedTest = z.strictObject({
@@ -163,7 +125,7 @@ const labResult = z.strictObject({
       '`missing`: there is no entry file. `refused`: the code did not build. Both score 0. `not-graded`: ' +
         'Lockstep failed, grading was interrupted, or it is unclear whether the student handed anything in.',
     ),
-  reason: z.string().exactOptional().describe('One sentence that explains any status other than `graded`.'),
+  reason: textSchema.exactOptional().describe('One sentence that explains any status other than `graded`.'),
   needsReview: z
     .literal(true)
     .exactOptional()
@@ -208,7 +170,7 @@ const labResult = z.strictObject({
     .exactOptional()
     .describe("For a submission in Go: its tests, if their ids or descriptions differ from the lab's."),
   skippedTests: z
-    .array(z.strictObject({ id: z.string(), reason: z.string() }))
+    .array(z.strictObject({ id: z.string(), reason: textSchema }))
     .exactOptional()
     .describe("The tests that don't apply to a submission in Go. The other tests share their points."),
   advice: z
@@ -219,7 +181,7 @@ const labResult = z.strictObject({
     ),
   raceCheck: raceCheckSchema.exactOptional(),
   warnings: z
-    .array(z.string())
+    .array(textSchema)
     .exactOptional()
     .describe("Changes that the student made to files that Lockstep replaces, such as MIT's Persister."),
 });
@@ -303,9 +265,15 @@ const score = z.strictObject({
     .record(z.string(), z.string())
     .exactOptional()
     .describe('For each reason under which `accept` names these students: the `mark` of the accepted doubt.'),
-  notes: z.array(z.string()).exactOptional().describe('Notes for the teacher.'),
-  routineNotes: z
+  unscoredOverrides: z
     .array(z.string())
+    .exactOptional()
+    .describe(
+      "The overridden tests whose scores don't show it, because they are dropped, awarded or couldn't run.",
+    ),
+  notes: z.array(textSchema).exactOptional().describe('Notes for the teacher.'),
+  routineNotes: z
+    .array(textSchema)
     .exactOptional()
     .describe('Those of `notes` that only record where a file was found.'),
   points: z
@@ -413,10 +381,21 @@ export const resultsSchema = z.strictObject({
     .array(coverageSchema)
     .exactOptional()
     .describe('What the search for similar code covered in each lab. Only the report has the matches.'),
+  phrases: z
+    .array(
+      z.strictObject({
+        text: z.string().describe('A reason, a note or another text of this file.'),
+        phrase: phraseSchema,
+      }),
+    )
+    .exactOptional()
+    .describe('Lets later commands show these texts in another language. No export has it.'),
 });
 
 /** See {@link resultsSchema}. */
-export type Results = z.infer<typeof resultsSchema>;
+export type StoredResults = z.infer<typeof resultsSchema>;
+/** The scores of a class in memory, where each text has its own phrase. */
+export type Results = Omit<StoredResults, 'phrases'>;
 /** One submission's scores. */
 export type SubmissionResult = z.infer<typeof submission>;
 /** One submission's scores in one lab. */

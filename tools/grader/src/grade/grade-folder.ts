@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { undoUnfinishedReplacements } from '@lockstep/files';
 import { byName, testsOf, type Engine } from '@lockstep/runs';
 import { rmSync } from 'node:fs';
@@ -7,6 +7,7 @@ import type { Submission } from '../formats/submission.ts';
 import type { GradeOptions, GradeProgress } from '../score/grade-options.ts';
 import type { Grading } from '../read/grading.ts';
 import { GradingError } from '../formats/grading-error.ts';
+import { firstLine } from '../formats/texts.ts';
 import { describeGrading } from '../score/describe-grading.ts';
 import { lastDueMs, uploadsIn, withUploads, type Upload } from '../publish/export/graded-uploads.ts';
 import { gradeClass } from './grade-class.ts';
@@ -49,9 +50,9 @@ export interface FolderOptions extends Pick<
   /** Called with each new row as soon as it is ready. */
   readonly onResult?: (result: SubmissionResult) => void;
   /** Called with a message, before anything runs, if existing results will be moved to `earlier/`. */
-  readonly onSetAside?: (sentence: string) => void;
+  readonly onSetAside?: (message: Text) => void;
   /** Called with a message if this grading has to wait for another one in the same folder. */
-  readonly onWait?: (sentence: string) => void;
+  readonly onWait?: (message: Text) => void;
 }
 
 /** The state of the folder after grading. */
@@ -328,10 +329,9 @@ function withoutStack(submission: SubmissionResult): {
 } {
   const faults: string[] = [];
   const labs = submission.labs.map((lab) => {
-    const [first, ...rest] = lab.reason?.split('\n') ?? [];
-    if (first === undefined || rest.length === 0) return lab;
-    faults.push(`${submission.name}, ${lab.lab}: ${lab.reason ?? ''}`);
-    return { ...lab, reason: first };
+    if (lab.reason === undefined || !String(lab.reason).includes('\n')) return lab;
+    faults.push(`${submission.name}, ${lab.lab}: ${String(lab.reason)}`);
+    return { ...lab, reason: firstLine(lab.reason) };
   });
   return { result: { ...submission, labs }, faults };
 }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { otherLanguage, secretCheck, testsOf, type Credit } from '@lockstep/runs';
 import { GradingError } from '../formats/grading-error.ts';
 import { ANY_EDITION } from '../run/class-edition.ts';
@@ -194,7 +194,7 @@ function withTermDays({ read, out, submissions = [], isDryRun }: GradingInput, g
 }
 
 /** Returns the reason why a test can't stop at its first failing seed, if there is one. */
-function whyAllSeedsRun(config: GradingConfig, labs: readonly LabInfo[]): string | undefined {
+function whyAllSeedsRun(config: GradingConfig, labs: readonly LabInfo[]): Text | undefined {
   const { credit = 'all-seeds' } = config;
   if (credit !== 'all-seeds')
     return msg`With "credit: ${credit}", every seed counts, so all of them are run.`;

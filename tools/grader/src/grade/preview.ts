@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { jobBase, ReferenceCache, sum, testsOf, type Engine } from '@lockstep/runs';
 import type { RequestedRun, LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { Submission } from '../formats/submission.ts';
@@ -30,7 +30,7 @@ export interface Preview {
   /** True if the estimate omits other runs too, because a lab has no reference or only hidden tests. */
   readonly isIncomplete?: boolean;
   /** Warnings about the time. */
-  readonly notes?: readonly string[];
+  readonly notes?: readonly Text[];
 }
 
 /** The key under which the runs in another language are counted. */
@@ -94,7 +94,7 @@ async function estimate(
   asked: ReadonlyMap<string, number>,
 ): Promise<Pick<Preview, 'estimatedMs' | 'isIncomplete' | 'notes'>> {
   const times: number[] = [];
-  const notes: string[] = [];
+  const notes: Text[] = [];
   for (const plan of grading.plans) {
     const { lab } = plan;
     const timeOf = async (id: string, timed: readonly RequestedRun[]): Promise<number> => {

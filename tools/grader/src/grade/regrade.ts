@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { Engine } from '@lockstep/runs';
 import { relative } from 'node:path';
 import { matchClass, type MatchedClass } from '../reconcile/match.ts';
@@ -98,14 +98,13 @@ export class Regrade {
     if (difference === undefined && !this.#hasOtherSecret) return results.submissions;
     if (difference === undefined && (this.#isOfFew || areStudents))
       throw new GradingError(
-        msg`The results in ${where} were graded with another course secret, so the seeds would differ from
-            those of the other students. Use the class's secret, grade the whole class again, or name another
-            --out.`,
+        msg`The results in ${where} were graded with another course secret, so the seeds would differ from those of
+          the other students. Use the class's secret, grade the whole class again, or name another --out.`,
       );
-    if (!areStudents) return [];
+    if (difference === undefined || !areStudents) return [];
     throw new GradingError(
-      `The results in ${where} ${difference}, so single students cannot be updated. Use the same settings, ` +
-        'grade the whole class again, or name another --out.',
+      msg`The results in ${where} ${difference}, so single students cannot be updated. Use the same settings, grade
+        the whole class again, or name another --out.`,
     );
   }
 
@@ -191,7 +190,7 @@ export class Regrade {
   }
 
   /** A message that explains which results will be moved aside, if any. */
-  warning(): string | undefined {
+  warning(): Text | undefined {
     const { results, isUnreadable } = this.#folder;
     const place = relative(process.cwd(), this.#folder.nextAside());
     if (isUnreadable) return msg`The existing results cannot be read. They will be moved to ${place}.`;
@@ -213,17 +212,15 @@ export class Regrade {
     if (lost.length === 0) return undefined;
     const names = lost.slice(0, 3).map(({ name }) => name);
     const more = lost.length > names.length ? ' …' : '';
-    return (
-      `${lost.length} of the ${results.submissions.length} existing results are for submissions that are ` +
-      `not in this grading (${names.join(', ')}${more}). The existing results will be moved to ${place}.`
-    );
+    return msg`${lost.length} of the ${results.submissions.length} existing results are for submissions that are not
+      in this grading (${names.join(', ') + more}). The existing results will be moved to ${place}.`;
   }
 
   /**
    * Explains why this grading can't just update the existing results. The text completes a sentence that starts with
    * "The existing results".
    */
-  #changeFrom(results: Results): string | undefined {
+  #changeFrom(results: Results): Text | undefined {
     const [before, now] = [labIdsOf(results), labIdsOf(this.#header)];
     if (before !== now) return msg`are for ${before}, not for ${now}`;
     if (!isClass(results)) return undefined;

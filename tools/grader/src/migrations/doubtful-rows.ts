@@ -22,7 +22,9 @@ type OldRow = Pick<SubmissionResult, 'notes' | 'late' | 'exportName' | 'override
 
 /** Lists the doubts about an old row's points. Grading again decides them by today's rules. */
 export function doubtsOnOldRow(row: OldRow): Hold[] {
-  const noted = (row.notes ?? []).filter((note) => !HARMLESS.some((pattern) => pattern.test(note)));
+  const noted = (row.notes ?? [])
+    .map(String)
+    .filter((note) => !HARMLESS.some((pattern) => pattern.test(note)));
   // An override of the total leaves only the doubts about overrides.
   const texts =
     row.override === undefined

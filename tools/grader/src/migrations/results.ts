@@ -3,6 +3,7 @@ import { roundPoints, sum } from '@lockstep/runs';
 import { upgradeBoundName, upgradeViolation } from '@lockstep/test-harness/trace';
 import { claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
+import { fromStoredResults } from '../formats/phrases.ts';
 import {
   resultsSchema,
   type LabResult,
@@ -13,6 +14,7 @@ import {
 import { lateTerms, type LatePolicy } from '../time/late.ts';
 import { isZone } from '../time/zones.ts';
 import { doubtsOnOldRow } from './doubtful-rows.ts';
+import { unscoredOverridesIn } from './unscored-overrides.ts';
 import { upgradeTerms, type NumberedTerms } from './terms.ts';
 
 type OldLab = Omit<Results['labs'][number], 'terms' | 'edition'> & {
@@ -47,9 +49,11 @@ const STEPS: readonly ((results: OldResults) => OldResults)[] = [
 
 /** Parses the contents of a `results.json` of any release. Throws if they aren't valid results. */
 export function parseResults(data: unknown): Results {
-  const results = withVanishedWork(withAbsences(withTodaysReasons(withHolds(data as OldResults))));
+  const held = withVanishedWork(withAbsences(withTodaysReasons(withHolds(data as OldResults))));
+  const results = withUnscoredOverrides(held);
   const isCurrent = results.labs.every(({ terms }) => terms?.catalogue !== undefined);
-  return resultsSchema.parse(isCurrent ? results : STEPS.reduce((older, step) => step(older), results));
+  const upgraded = isCurrent ? results : STEPS.reduce((older, step) => step(older), results);
+  return fromStoredResults(resultsSchema.parse(upgraded));
 }
 
 /** 1.0.0 didn't name itself. */
@@ -227,6 +231,14 @@ function withVanishedWork(results: OldResults): OldResults {
     const hadWork = claims.some(({ about, source }) => about === 'presence' && source === 'earlier');
     if (!hadWork || row.settledWork !== undefined) return row;
     return { ...row, settledWork: { points: 0, labs: [], wasHeld: true, wasReplaced: true } };
+  });
+  return { ...results, submissions };
+}
+
+function withUnscoredOverrides(results: OldResults): OldResults {
+  const submissions = results.submissions.map((row): OldScore => {
+    const unscoredOverrides = row.unscoredOverrides ?? unscoredOverridesIn([row, ...(row.members ?? [])]);
+    return unscoredOverrides.length === 0 ? row : { ...row, unscoredOverrides };
   });
   return { ...results, submissions };
 }

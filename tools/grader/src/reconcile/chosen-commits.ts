@@ -1,5 +1,5 @@
 /* With `commit`, a term's assignments share one repository, and each grades its own commit of it. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { writeWhole } from '@lockstep/files';
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,7 +19,7 @@ import { matchClass, type Identity } from './match.ts';
 export interface ClassAtCommits {
   readonly submissions: Submission[];
   /** For the teacher. */
-  readonly notes: string[];
+  readonly notes: Text[];
 }
 
 /** How many digits of a commit's id a message has. */

@@ -15,7 +15,8 @@ export function withCountingAttempts(submissions: readonly Submission[], grading
     if (identity === undefined) return last;
     const counting = attemptsOf(last).find((attempt) => canEarnPoints(attempt, identity, grading));
     if (counting === undefined || counting === last) return last;
-    const note = msg`The attempt from ${counting.handedIn} was graded, because later ones are too late to earn points.`;
+    const note = msg`The attempt from ${counting.handedIn ?? ''} was graded, because later ones are too late to earn
+      points.`;
     return {
       ...counting,
       name: last.name,

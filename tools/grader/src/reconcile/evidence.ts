@@ -48,8 +48,8 @@ function doubtOnAbsence({ state, text }: Presence): Hold | undefined {
       return { ...hold('missing', 'The attempt was reopened, and has no new upload.', FIND_ATTEMPT), claims };
     case 'draft':
     case 'submitted': {
-      const said = msg`The class list says that work was handed in (${text}), but it isn't here. Download it.`;
-      return { ...hold('missing', said, FIND_WORK), claims };
+      const claimed = msg`The class list says that work was handed in (${text}), but it isn't here. Download it.`;
+      return { ...hold('missing', claimed, FIND_WORK), claims };
     }
   }
 }
@@ -71,7 +71,8 @@ export function evidenceInGradebook(
     ({ state, title }) => state === 'submitted' && (starts?.includes(compactName(title)) ?? true),
   );
   if (column === undefined) return undefined;
-  const text = msg`The class list says that work for ${show(column.title)} needs grading, but it isn't here. Download it.`;
+  const text = msg`The class list says that work for ${show(column.title)} needs grading, but it isn't here. Download
+    it.`;
   return { ...hold('missing', text, FIND_WORK), claims: [claim('presence', 'list', column.text)] };
 }
 

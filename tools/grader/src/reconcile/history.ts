@@ -1,5 +1,5 @@
 /* Results, corrections and late days are stored under names. These checks find signs that a grading would lose them. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -22,9 +22,9 @@ import { filesIn } from '../settings/files-in.ts';
 export function doubtsOnLostResults(
   { assignment, assignments = [], config, folder }: ReadConfig,
   out: string,
-): string[] {
+): Text[] {
   if (assignment === undefined) return [];
-  const doubts: string[] = [];
+  const doubts: Text[] = [];
   const owned = assignments.map(({ results }) => results);
   const places = [...new Set([join(folder, 'results'), ...owned.map(dirname)])].filter(isFolder);
   const taken = [...owned, out].filter(isFolder).map((path) => realpathSync.native(path));
@@ -96,18 +96,14 @@ function hasNoLastingId({ id, email, listedId }: RosterEntry): boolean {
 }
 
 /** Checks for students whose late days can't be found, because their ids have changed. */
-export function doubtsOnLostDays(
-  { termDays, roster }: Grading,
-  matched: MatchedClass,
-  out: string,
-): string[] {
+export function doubtsOnLostDays({ termDays, roster }: Grading, matched: MatchedClass, out: string): Text[] {
   if (termDays?.used.some((students) => students.length > 0) && roster.some(hasNoLastingId))
     return [
       "The worksheet has no emails, and its ids differ in each assignment, so the term's late days can't be " +
         'counted. Have Moodle show emails, or name a list with ids and names first under "roster". Then grade the ' +
         'earlier assignments again.',
     ];
-  const doubts: string[] = [];
+  const doubts: Text[] = [];
   const people = peopleIn(matched);
   const missingFrom = (all: readonly Person[]) => (one: Person) => !all.some((own) => isSamePerson(one, own));
   for (const [i, earlier] of (termDays?.earlier ?? []).entries()) {
@@ -136,8 +132,8 @@ export function doubtsOnLostCorrections(
   { plans }: Grading,
   { identities }: MatchedClass,
   folder: { readonly replacements: string; readonly results: Results | undefined },
-): string[] {
-  const doubts: string[] = [];
+): Text[] {
+  const doubts: Text[] = [];
   const rows = folder.results?.submissions ?? [];
   const hadWork = (name: string): boolean =>
     rows.some(
@@ -176,10 +172,7 @@ function peopleIn({ identities, absent }: MatchedClass): Person[] {
 }
 
 /** Checks for extra late days that fit no student. Without a roster, the student may only have handed in nothing. */
-export function doubtOnExtraDays(
-  { termDays, roster, leavers = [] }: Grading,
-  matched: MatchedClass,
-): string[] {
+export function doubtOnExtraDays({ termDays, roster, leavers = [] }: Grading, matched: MatchedClass): Text[] {
   const people = [...peopleIn(matched), ...leavers];
   const unknown = (termDays?.extra ?? []).filter((one) => !people.some((own) => isSamePerson(one, own)));
   if (unknown.length === 0) return [];

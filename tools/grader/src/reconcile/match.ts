@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { joinTexts, msg, type Text } from '@lockstep/sentences';
 import { compactName, UNREADABLE_WORK, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import { findInRoster, withList, type Roster } from '../read/lists/roster.ts';
@@ -28,7 +28,7 @@ export interface Identity {
   readonly keys: ReadonlySet<string>;
   readonly entries: readonly RosterEntry[];
   /** Notes for the teacher about the match. */
-  readonly notes: readonly string[];
+  readonly notes: readonly Text[];
   /** Doubts about the match. They hold the grade. */
   readonly holds?: readonly Hold[];
   /** Set if both the download and a list have the platform's id of the submission. */
@@ -48,7 +48,7 @@ export interface MatchedClass {
   readonly identities: ReadonlyMap<Submission, Identity>;
   readonly absent: readonly AbsentStudent[];
   /** Evidence that applies to all absent students, and suggests that they may have handed something in. */
-  readonly doubt?: string;
+  readonly doubt?: Text;
 }
 
 /** Finds the students of each submission, and those without one. */
@@ -218,7 +218,7 @@ function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster
   const texts = own.slice(0, MAX_CLUES).map((clue) => adviceOn(clue, entry));
   if (texts.length > 0)
     return aboutUploads(
-      hold('unclear-owner', texts.join(' ')),
+      hold('unclear-owner', joinTexts(texts, ' ')),
       own.map(({ submission }) => submission.name),
     );
   const mates = entry.group === undefined ? [] : missing.filter(({ group }) => group === entry.group);
@@ -226,7 +226,7 @@ function evidenceFor(entry: RosterEntry, clues: readonly Clue[], missing: Roster
 }
 
 /** Says how the teacher can settle whether a submission is this student's. */
-function adviceOn({ submission, sender, isUnmatched, added }: Clue, entry: RosterEntry): string {
+function adviceOn({ submission, sender, isUnmatched, added }: Clue, entry: RosterEntry): Text {
   const name = show(submission.exportName ?? submission.name);
   if (sender === entry && !isUnmatched)
     return msg`${name} has this student's id, but the class list puts them in another group. Check the groups.`;
@@ -266,7 +266,7 @@ function sharedWork(entry: RosterEntry, identities: ReadonlyMap<Submission, Iden
 interface Ownerless {
   readonly name: string;
   /** The step that gives it to this student. */
-  readonly adviceFor: (entry: RosterEntry) => string;
+  readonly adviceFor: (entry: RosterEntry) => Text;
 }
 
 /** Lists the submissions whose student neither a platform nor their name identifies. */
@@ -279,7 +279,7 @@ function withoutOwner(identities: ReadonlyMap<Submission, Identity>, missing: Ro
     const isAnonymous = submission.students.length === 0 || hasUnlistedId(submission);
     const isOpen =
       isAnonymous && entries.every(isAccount) && !missing.some((entry) => mayBeOf(submission, entry));
-    const adviceFor = (entry: RosterEntry): string => adviceOnOwner(submission, entries, entry);
+    const adviceFor = (entry: RosterEntry): Text => adviceOnOwner(submission, entries, entry);
     return isOpen ? [{ name: submission.exportName ?? submission.name, adviceFor }] : [];
   });
 }
@@ -318,7 +318,7 @@ function doubtOf(
   identities: ReadonlyMap<Submission, Identity>,
   known: Groups,
   missing: Roster,
-): string | undefined {
+): Text | undefined {
   const all = [...identities];
   const namesOfSome = (some: typeof all): string =>
     `${some
@@ -467,7 +467,7 @@ function isContradicted({ platform }: Submission, person: Person, entry: RosterE
 }
 
 /** Suggests students whose name or id shares a word with an unknown name. */
-export function suggestStudents(typed: string, identities: Iterable<Pick<Identity, 'students'>>): string {
+export function suggestStudents(typed: string, identities: Iterable<Pick<Identity, 'students'>>): Text {
   const words = new Set(wordsOf(typed).filter((word) => word.length > 1));
   const people = [...identities].flatMap(({ students }) => students);
   const alike = people

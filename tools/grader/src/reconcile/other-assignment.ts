@@ -1,5 +1,5 @@
 /* Until the other assignment is graded, only the names and times of a download show that it belongs there. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { compactName } from '@lockstep/runs';
 import type { Assignment } from '../settings/assignments.ts';
 import type { Grading } from '../read/grading.ts';
@@ -16,7 +16,7 @@ export function doubtOnOtherAssignment(
   assignments: readonly Assignment[],
   grading: Grading,
   matched: MatchedClass,
-): string[] {
+): Text[] {
   const uploads = [...matched.identities];
   const titles = uploads.flatMap(
     ([{ platform, exportName = '' }]) =>

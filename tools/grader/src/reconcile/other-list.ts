@@ -2,7 +2,7 @@
  * A line of a platform's list describes a submission only if no id contradicts that. Moodle numbers the participants
  * anew for each assignment, Gradescope and Canvas number each upload, and each assignment has its own repositories.
  */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { claim } from '../formats/claims.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import type { ListedId, RosterEntry } from '../formats/roster-entry.ts';
@@ -60,7 +60,7 @@ export function doubtOnLine(compared: ComparedId | undefined): Hold[] {
 }
 
 /** Checks for a list that contradicts most submissions. Its other lines can't be trusted either. */
-export function doubtOnOtherList(identities: Iterable<{ readonly comparedId?: ComparedId }>): string[] {
+export function doubtOnOtherList(identities: Iterable<{ readonly comparedId?: ComparedId }>): Text[] {
   const all = [...identities].flatMap(({ comparedId }) => comparedId ?? []);
   const others = all.filter(differs);
   const [first] = others;

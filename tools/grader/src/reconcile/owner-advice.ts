@@ -1,5 +1,5 @@
 /* Says how to connect a submission with a student. Each step works for any id, however short. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { show } from '@lockstep/test-harness/load';
 import type { RosterEntry } from '../formats/roster-entry.ts';
 import type { Submission } from '../formats/submission.ts';
@@ -15,7 +15,7 @@ export function adviceOnOwner(
   submission: Submission,
   added: readonly RosterEntry[],
   entry: RosterEntry,
-): string {
+): Text {
   const { hasUnlistedIds } = downloadOf(submission.platform);
   const [person] = [...added, ...(hasUnlistedIds ? [] : submission.students)];
   if (person === undefined) return adviceOnName(submission, entry);
@@ -25,11 +25,11 @@ export function adviceOnOwner(
 }
 
 /** Tells the teacher to put a student's id in place of the name that the student chose. */
-export function adviceOnPart(name: string, id: string): string {
+export function adviceOnPart(name: string, id: string): Text {
   return msg`If it's theirs, replace ${show(name)} with ${show(id)} in its name.`;
 }
 
-function adviceOnName({ platform, exportName, students, handin }: Submission, entry: RosterEntry): string {
+function adviceOnName({ platform, exportName, students, handin }: Submission, entry: RosterEntry): Text {
   const [person] = students;
   const { renamed } = downloadOf(platform);
   if (renamed === undefined || exportName === undefined || person?.name === undefined)
@@ -40,6 +40,6 @@ function adviceOnName({ platform, exportName, students, handin }: Submission, en
 }
 
 /** Tells the teacher to add an id that a platform gave. Renaming the submission wouldn't change that id. */
-function adviceOnId(id: string): string {
+function adviceOnId(id: string): Text {
   return msg`If it's theirs, put ${show(id)} on their line of the class list, in a column "login".`;
 }

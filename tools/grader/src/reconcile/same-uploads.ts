@@ -1,5 +1,5 @@
 /* Platforms give every download the same file name, so last week's is easily unpacked as this week's. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { languageOf, locateEntry, type Engine } from '@lockstep/runs';
 import { resolve } from 'node:path';
 import { hasName } from '../read/lists/find-people.ts';
@@ -48,7 +48,7 @@ export async function doubtOnSameUploads(
   engine: Pick<Engine, 'readSubmission'>,
   { read: { assignment, assignments = [] }, grading, matched, out }: IncomingClass,
   open: (folder: string) => Stored,
-): Promise<string[]> {
+): Promise<Text[]> {
   const isAccepted = grading.accept?.some(({ reason }) => reason === 'same-uploads') === true;
   if (assignment === undefined || isAccepted) return [];
   const others = assignments

@@ -101,7 +101,9 @@ function assignTo(
     people?.map(({ id }) => id).join('+') ?? name;
   const other = row && others.find((one) => idsOf(one) !== idsOf(row));
   if (row !== undefined && other !== undefined && entry === undefined)
-    throw new GradingError(`"${student}" could be ${idsOf(row)} or ${idsOf(other)}. Use the student's id.`);
+    throw new GradingError(
+      msg`"${student}" could be ${[row, other].map(idsOf).join(' or ')}. Use the student's id.`,
+    );
   // A correction from one member counts for the whole group.
   const students = row?.students ?? (entry === undefined ? undefined : [personOf(entry)]);
   const name = row?.name ?? entry?.id;

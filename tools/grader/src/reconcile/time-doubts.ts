@@ -1,5 +1,5 @@
 /* Finds and words the doubts about a submission's time. A doubt holds the grade only if it changes the penalty. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { claim, type Claim } from '../formats/claims.ts';
 import { hold, LIST_FIRST_TIME, LIST_THAT_TIME, type Hold } from '../formats/holds.ts';
 import type { RosterEntry } from '../formats/roster-entry.ts';
@@ -102,7 +102,7 @@ function unknownClockChange({ entries, handedInAt, policies, own, ownIn }: Timin
 /** A mistyped date contradicts no claim, so these checks go by what is plausible. */
 function oddDates(timing: Timing, timeMs: number): Hold[] {
   const { entries, policies, own, nowMs, lastDueMs } = timing;
-  const odd = (text: string, advice?: string, claims: Claim[] = []): Hold[] => [
+  const odd = (text: Text, advice?: Text, claims: Claim[] = []): Hold[] => [
     { ...hold('odd-date', text, advice), claims },
   ];
   const aheadMs = Math.min(...policies.map(({ dueMs }) => dueMs)) - timeMs;

@@ -1,5 +1,5 @@
 /* An edition decides which tests count. So a class has one edition, and no student's code may choose another. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { Engine } from '@lockstep/runs';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { Dialect, LabInfo, Language } from '@lockstep/test-harness/runner';
@@ -77,13 +77,13 @@ export function recognizeIn(
   language: Language,
   lab: LabInfo,
   sources: Sources,
-): Dialect | string {
+): Dialect | Text {
   const fits = common?.isSet === true || language.yearsOf(lab, sources).includes(common?.name ?? '');
   return language.recognize(lab, sources, fits ? common?.name : undefined);
 }
 
 /** Returns the reason for a review if a submission doesn't have the class's edition. */
-export function otherEdition({ edition }: Dialect, common: ClassEdition | undefined): string | undefined {
+export function otherEdition({ edition }: Dialect, common: ClassEdition | undefined): Text | undefined {
   if (common === undefined || edition === common.name) return undefined;
   return msg`The code is for MIT's labs of ${edition}, but the class's year is ${common.name}. See "goEdition" in
         docs/go.md.`;

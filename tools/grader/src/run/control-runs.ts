@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, withPhrase, type Text } from '@lockstep/sentences';
 import { jobBase, otherLanguage, ReferenceCache, type Engine, type EngineOutcome } from '@lockstep/runs';
 import type { Dialect, Job, LabInfo, Row, RunJobOptions } from '@lockstep/test-harness/runner';
 
@@ -31,7 +31,7 @@ function hasNoTrace({ traceHash }: Row): boolean {
   return traceHash === '';
 }
 
-function failed({ rows }: EngineOutcome, internalError: string): EngineOutcome {
+function failed({ rows }: EngineOutcome, internalError: Text): EngineOutcome {
   return { rows: rows.filter((row) => !hasNoTrace(row)), internalError };
 }
 
@@ -41,7 +41,7 @@ async function controlRun(
   { lab: { dialect, ...lab }, layers, references, suites, limits }: Job,
   { test, seed }: Row,
   { signal }: RunJobOptions,
-): Promise<string | undefined> {
+): Promise<Text | undefined> {
   const built = await engine.buildReference(lab);
   // The students' edition has no references.
   if (!built.ok)
@@ -61,7 +61,8 @@ async function controlRun(
   if (signal?.aborted === true) return 'Interrupted.';
   const verdict = rows.find(hasNoTrace)?.verdict;
   if (verdict?.status !== 'fail') return isOfRun === true ? undefined : internalError;
-  return msg`This machine can't run ${test}, even with the reference solution: ${verdict.message}`;
+  return msg`This machine can't run ${test}, even with the reference solution:
+    ${withPhrase(verdict.message, verdict.phrase)}`;
 }
 
 /** If a language has its own tests, the reference runs the lab's first test instead. */

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { sum, testsOf } from '@lockstep/runs';
 import type { Row } from '@lockstep/test-harness/runner';
 import type { Grading } from '../read/grading.ts';
@@ -28,7 +28,7 @@ export function ranOutOfTime(rows: readonly Row[]): boolean {
 }
 
 /** The reason why a student who ran out of time needs review. */
-export function describeOutOfTime(allowanceMs: number): string {
+export function describeOutOfTime(allowanceMs: number): Text {
   return msg`The runs need more than ${allowanceMs / 1000} s of CPU time. Raise "seconds" under "limits" and grade
       again.`;
 }

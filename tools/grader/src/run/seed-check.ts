@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { MessageError, msg, type Text } from '@lockstep/sentences';
 import { jobBase, keyOf, runMany, spareIndex, type Engine, type ReferenceCache } from '@lockstep/runs';
 import type { RequestedRun, Bundle, LabInfo, Row } from '@lockstep/test-harness/runner';
 import { headline } from '@lockstep/test-harness/trace';
@@ -23,7 +23,7 @@ export type BuildWorked = (engine: Engine, plan: LabPlan) => Promise<WorkedCode>
 /** What our solution shows about a seed on which a student missed a limit. */
 export interface SeedFinding {
   /** For the teacher. It never contains a seed. */
-  readonly note: string;
+  readonly note: Text;
   /** A seed that our solution passes. If absent, the student's failure counts. */
   readonly replacement?: string;
   /** True if our solution fails every seed that was tried, so the test itself may be unfair. */
@@ -98,7 +98,7 @@ export class SeedCheck {
     );
   }
 
-  async #replace(plan: LabPlan, { test, seed }: Row, why: string): Promise<SeedFinding> {
+  async #replace(plan: LabPlan, { test, seed }: Row, why: Text): Promise<SeedFinding> {
     for (let attempt = 0; attempt < MAX_SEED_REPLACEMENTS; attempt++) {
       const replacement = plan.seedAt(test, spareIndex(seed, attempt));
       const [verdict] = await this.verdicts(plan, [{ test, seed: replacement }]);
@@ -124,12 +124,12 @@ export class SeedCheck {
       signal: this.#signal,
     });
     if (this.#signal?.aborted === true) throw new Error('Interrupted.');
-    if (internalError !== undefined && isOfRuns !== true) throw new Error(internalError);
+    if (internalError !== undefined && isOfRuns !== true) throw new MessageError(internalError);
     return rows.filter(({ traceHash }) => traceHash !== '');
   }
 }
 
 /** Tells the teacher why a seed was replaced. */
-export function noteOnReplaced(test: string, why: string): string {
+export function noteOnReplaced(test: string, why: Text): Text {
   return msg`A seed of ${test} was replaced, because our own solution fails it too (${why}).`;
 }

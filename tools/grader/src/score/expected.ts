@@ -1,4 +1,3 @@
-import { msg } from '@lockstep/sentences';
 import * as z from 'zod';
 import type { LabResult, Results } from '../formats/results.ts';
 
@@ -78,7 +77,7 @@ export function compareWithExpected(results: Results, expected: Expected): Diffe
 function differencesIn(result: LabResult, expectation: Expectation): [wanted: string, actual: string][] {
   const found: [string, string][] = [];
   const status = expectation.status ?? 'graded';
-  if (result.status !== status) found.push([status, `${result.status}: ${result.reason ?? ''}`]);
+  if (result.status !== status) found.push([status, `${result.status}: ${String(result.reason ?? '')}`]);
   if (!hasPoints(result, expectation.points))
     found.push([describePoints(expectation.points), describeScore(result)]);
   for (const [id, kinds] of Object.entries(expectation.fails ?? {})) {
@@ -102,7 +101,7 @@ function differencesIn(result: LabResult, expectation: Expectation): [wanted: st
 }
 
 function reasonsOf(result: LabResult): string[] {
-  const own = result.reason === undefined ? [] : [result.reason];
+  const own = result.reason === undefined ? [] : [String(result.reason)];
   return [
     ...own,
     ...result.tests.flatMap(({ failure }) => (failure ? [`${failure.property}: ${failure.message}`] : [])),
@@ -126,5 +125,5 @@ function describePoints(wanted: Expectation['points']): string {
 }
 
 function describeScore({ points: earned, possible }: LabResult): string {
-  return msg`${earned} of ${possible} points`;
+  return `${earned} of ${possible} points`;
 }

@@ -1,3 +1,4 @@
+import { MessageError, type Text } from '@lockstep/sentences';
 import {
   assess,
   costOfViolation,
@@ -50,7 +51,7 @@ export interface LabTask {
   /** If absent, no seed is replaced. */
   readonly seedCheck?: SeedCheck | undefined;
   /** Receives notes for the teacher. */
-  readonly onNote?: (note: string) => void;
+  readonly onNote?: (note: Text) => void;
   /** Receives the doubts that hold the lab's grade. */
   readonly onHold?: (doubt: Hold) => void;
   /** How many child processes to use. Default 1. */
@@ -89,18 +90,20 @@ export function scoreLab(task: LabTask): Promise<LabScores> {
 }
 
 /** Throws after an interrupt or an internal error. */
-export function refuseFault(signal: AbortSignal | undefined, internalError: string | undefined): void {
+export function refuseFault(signal: AbortSignal | undefined, internalError: Text | undefined): void {
   if (signal?.aborted === true) throw new Error('Interrupted.');
-  if (internalError !== undefined) throw new Error(internalError);
+  if (internalError !== undefined) throw new MessageError(internalError);
 }
 
 /** An internal error becomes a reason in the results, which have no secret seeds. */
 function withoutSecretSeeds(
-  error: string | undefined,
+  error: Text | undefined,
   runs: readonly RunRequest[],
   { hasSecret }: Grading,
-): string | undefined {
-  return hasSecret ? runs.reduce((text, { seed }) => text?.replaceAll(seed, '(secret)'), error) : error;
+): Text | undefined {
+  if (error === undefined || !hasSecret) return error;
+  // The phrase is dropped, because its values may have a seed too.
+  return runs.reduce((text, { seed }) => text.replaceAll(seed, '(secret)'), String(error));
 }
 
 /**

@@ -1,3 +1,4 @@
+import { MessageError, withPhrase } from '@lockstep/sentences';
 import {
   checkRaces,
   DATA_RACE,
@@ -30,7 +31,7 @@ export async function withRaces(
   const build = async (): Promise<Bundle> => {
     const options = { tests: testsOf(lab).map(({ id }) => id), env: [RACE_VARIABLE] };
     const built = await (await otherLanguage()).build(sources, lab, options);
-    if (!built.ok) throw new Error(built.message);
+    if (!built.ok) throw new MessageError(built.message);
     return built.bundle;
   };
   const check = await checkRaces(engine, loaded, build, runs, { signal });
@@ -40,7 +41,7 @@ export async function withRaces(
   );
   // With a ceiling, the teacher has already decided what a race costs.
   const missed = raceCeiling === undefined ? missedMapRace(check, rows) : undefined;
-  if (missed !== undefined) onHold?.(hold('unlike-go', missed.message));
+  if (missed !== undefined) onHold?.(hold('unlike-go', withPhrase(missed.message, missed.phrase)));
   return withRaceCheck(result, { ...check, races }, raceCeiling);
 }
 

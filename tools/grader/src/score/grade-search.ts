@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { assess, dividePoints, failedAspect, jobBase } from '@lockstep/runs';
 import type { SearchOutcome } from '@lockstep/test-harness/runner';
 import { headline } from '@lockstep/test-harness/trace';
@@ -51,14 +52,16 @@ export async function scoreSearch(
   const assessment = assess({ test, asked: runs, credit: 'all-seeds', runs: rows });
   if (assessment.next !== 'done') throw new Error('a search never needs more seeds');
   const [defect] = defects;
-  const note = `${defects.length} of the search's runs hit an error in the suite and don't count`;
+  const note =
+    defect &&
+    msg`${defects.length} of the search's runs hit an error in the suite and don't count: ${defect.message}`;
   const { costs = [] } = plan.lab;
   // If the search only exceeded a cost bound, score it like a general test, so that the student doesn't lose points
   // for that bound twice.
   const own = { test: { ...test, general: true }, runs: rows, asked: runs, points: 0 } as const;
   const isCost = found !== undefined && failedAspect(found.row, costs) === 'cost';
   const divided = isCost ? dividePoints([...undivided, own], costs, 'all-seeds').get(test.id) : undefined;
-  const score = { ...assessment.score, ...divided, ...(defect && { note: `${note}: ${defect.message}` }) };
+  const score = { ...assessment.score, ...divided, ...(note && { note }) };
   const isRecorded =
     found !== undefined && (task.keepsPrivateRuns === true || isShown(test.id, plan, grading));
   const failing = isRecorded ? [{ ...found.row, overrides: found.overrides }] : [];

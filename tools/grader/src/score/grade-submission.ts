@@ -1,5 +1,4 @@
-import { msg } from '@lockstep/sentences';
-import { messageOf } from '@lockstep/files';
+import { joinTexts, msg, Sentence, textOfError, withPhrase, type Text } from '@lockstep/sentences';
 import {
   findCeiling,
   adaptLabToDialect,
@@ -36,6 +35,7 @@ import { withRaces } from './grade-races.ts';
 import { scoreSearch } from './grade-search.ts';
 import { describeTests } from './describe-grading.ts';
 import { hold, type Hold } from '../formats/holds.ts';
+import { distinctTexts } from '../formats/texts.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
 import { claim } from '../formats/claims.ts';
 import { doubtOnDeadline } from '../reconcile/evidence.ts';
@@ -81,8 +81,9 @@ function doubtOnTimeLimit({ lab, tests }: LabResult): Hold[] {
 
 /** One hold for each reason why a Go solution's failures may not be its fault. */
 function doubtsOnFailures(rows: readonly Row[]): Hold[] {
-  const reasons = rows.flatMap(({ verdict }) => (verdict.status === 'fail' && verdict.doubt?.message) || []);
-  return [...new Set(reasons)].map((reason) => hold('unlike-go', reason));
+  const doubts = rows.flatMap(({ verdict }) => (verdict.status === 'fail' && verdict.doubt) || []);
+  const reasons = distinctTexts(doubts.map(({ message, phrase }) => withPhrase(message, phrase)));
+  return reasons.map((reason) => hold('unlike-go', reason));
 }
 
 /** A doubt about the files may concern one that wasn't built, so its acceptance covers only exactly these files. */
@@ -110,9 +111,9 @@ interface SubmissionTask extends Pick<LabTask, 'engine' | 'references' | 'gradin
 export class SubmissionGrader {
   readonly #task: SubmissionTask;
   /** Notes for the teacher. */
-  readonly notes: string[] = [];
+  readonly notes: Text[] = [];
   /** Notes on where the sources were found. */
-  readonly routineNotes: string[] = [];
+  readonly routineNotes: Text[] = [];
   /** A hash of each lab's code without comments and white space. */
   readonly code: Record<string, string> = {};
   runs = 0;
@@ -171,7 +172,7 @@ export class SubmissionGrader {
         const early = doubtOnDeadline(identity.entries, plan.late ?? grading.late, nowMs);
         if (work !== undefined) return heldResult(lab, 'missing', hold('unclear-files', work));
         if (early !== undefined)
-          return heldResult(lab, 'missing', { ...early, text: `${missing} ${early.text}` });
+          return heldResult(lab, 'missing', { ...early, text: joinTexts([missing, early.text], ' ') });
         return unscored(lab, 'missing', missing);
       }
       if (plan.excludesTypeScript === true) return heldResult(lab, 'not-graded', NO_TESTS);
@@ -199,7 +200,7 @@ export class SubmissionGrader {
       return this.#besideGo(lab, read.sources, { ...result, holds });
     } catch (error) {
       const reason = this.#task.options.signal?.aborted === true ? 'interrupted' : 'internal-error';
-      return unfinished(lab, reason, messageOf(error), hash);
+      return unfinished(lab, reason, textOfError(error), hash);
     }
   }
 
@@ -216,7 +217,7 @@ export class SubmissionGrader {
   async #gradeIn(language: Language, plan: LabPlan, sources: Sources): Promise<LabOutcome> {
     const common = await this.#task.editionOf(plan.lab, language);
     const dialect = recognizeIn(common, language, plan.lab, sources);
-    if (typeof dialect === 'string') {
+    if (typeof dialect === 'string' || dialect instanceof Sentence) {
       const reason = language.isUntestable?.(plan.lab, sources) === true ? 'no-tests' : 'unclear-files';
       return heldResult(plan.lab, 'refused', hold(reason, dialect));
     }
@@ -270,8 +271,8 @@ export class SubmissionGrader {
       grading: { ...rest.grading, limits: { ...rest.grading.limits, wallMs } },
       seedCheck: plan.replacesUnfairSeeds === true ? rest.seedCheck : undefined,
       keepsPrivateRuns: options.keepsPrivateRuns,
-      onNote: (note: string) => void this.notes.push(note),
-      onHold: (doubt: Hold) => void holds.set(doubt.text, doubt),
+      onNote: (note: Text) => void this.notes.push(note),
+      onHold: (doubt: Hold) => void holds.set(String(doubt.text), doubt),
       plan,
       loaded: { lab, source: { kind: 'folder', path: this.#path }, bundle, layers, suites },
       signal,
@@ -356,11 +357,15 @@ export class SubmissionGrader {
         sources === undefined
           ? misplacedWork(below, everything, allLabs)
           : otherVersions(below, everything, spelled ?? posix.join(folder, below.entry)).problem;
-      const why = `${plan.lab.title} is graded on top of the student's own implementation.`;
+      const why = msg`${plan.lab.title} is graded on top of the student's own implementation.`;
       // The student may have written the layer, and only left it out of the upload.
       if (doubt !== undefined || sources === undefined)
         return {
-          refused: heldResult(plan.lab, 'refused', hold('unclear-files', `${doubt ?? missing} ${why}`)),
+          refused: heldResult(
+            plan.lab,
+            'refused',
+            hold('unclear-files', joinTexts([doubt ?? missing, why], ' ')),
+          ),
         };
       const built = await engine.buildSources(sources, below);
       if (!built.ok) return { refused: refusal(plan.lab, below, sources, built) };

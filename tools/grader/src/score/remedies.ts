@@ -1,5 +1,5 @@
 /* What `drop` and `award` mean for scores and overrides. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { AWARDED, testsOf, wilson95, type TestScore } from '@lockstep/runs';
 import type { TestInfo } from '@lockstep/test-harness/runner';
 import type { Override } from '../read/lists/overrides.ts';
@@ -25,12 +25,12 @@ export function scoreMissing({ id, points }: TestInfo): TestScore {
 }
 
 /** The note on an override that a remedy has replaced. */
-export function supersededNote({ target }: Override): string {
+export function supersededNote({ target }: Override): Text {
   return msg`The override of ${target} has no effect, because that test is dropped or awarded.`;
 }
 
 /** Says if an override keeps a student from gaining by a remedy. */
-export function noteOnRemedy(plans: readonly LabPlan[], { target }: Override): string[] {
+export function noteOnRemedy(plans: readonly LabPlan[], { target }: Override): Text[] {
   const isAbove = plans.some(
     ({ lab, dropped = [], awarded = [] }) =>
       ['total', lab.id].includes(target) && dropped.length + awarded.length > 0,
@@ -41,7 +41,7 @@ export function noteOnRemedy(plans: readonly LabPlan[], { target }: Override): s
 }
 
 /** Names the dropped and the awarded tests. */
-export function describeRemedies({ labs }: Results): string[] {
+export function describeRemedies({ labs }: Results): Text[] {
   const dropped = labs.flatMap(({ droppedTests = [] }) => droppedTests);
   const awarded = labs.flatMap(({ tests }) => tests).flatMap((test) => (test.awarded ? test.id : []));
   return [
@@ -51,7 +51,7 @@ export function describeRemedies({ labs }: Results): string[] {
 }
 
 /** Names the awarded tests, if there are any. */
-export function describeAwarded(ids: readonly string[]): string[] {
+export function describeAwarded(ids: readonly string[]): Text[] {
   return ids.length === 0
     ? []
     : [msg`Any code that builds gets full points for these tests: ${ids.join(', ')}.`];

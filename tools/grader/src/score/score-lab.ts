@@ -1,4 +1,4 @@
-import { messageOf } from '@lockstep/files';
+import { textOfError, type Text } from '@lockstep/sentences';
 import type {
   Credit,
   Deduction,
@@ -53,7 +53,7 @@ export interface LabScores {
   readonly failures: readonly Failure[];
   /** Wall time that the runs took, in ms. */
   readonly spentMs: number;
-  readonly internalError?: string;
+  readonly internalError?: Text;
 }
 
 /** Scores one implementation on a list of tests, without a class or a `grading.yaml`. */
@@ -91,7 +91,7 @@ export async function scoreLab(
       spentMs,
     };
   } catch (error) {
-    const internalError = messageOf(error);
+    const internalError = textOfError(error);
     const partial = { scores: [], rows: seen, failures: [], spentMs: performance.now() - started };
     return signal?.aborted === true ? partial : { ...partial, internalError };
   }

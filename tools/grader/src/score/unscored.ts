@@ -1,5 +1,5 @@
 /* Results for work that couldn't be scored. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { sum, testsOf } from '@lockstep/runs';
 import { show, type Sources } from '@lockstep/test-harness/load';
 import type { BuildOutcome, LabInfo } from '@lockstep/test-harness/runner';
@@ -8,6 +8,7 @@ import type { AbsentStudent } from '../reconcile/match.ts';
 import { followImports } from '../read/download/plain-code.ts';
 import type { Grading } from '../read/grading.ts';
 import { hold, type Hold } from '../formats/holds.ts';
+import { firstLine } from '../formats/texts.ts';
 import type { LabResult, SubmissionResult } from '../formats/results.ts';
 
 /** A lab's result on its way into a row, which takes over its holds. */
@@ -43,7 +44,7 @@ export function emptyFileIn({ entry }: LabInfo, { files }: Sources): string | un
 export function missingResult(
   absent: AbsentStudent,
   { plans, late }: Grading,
-  doubt: string | undefined,
+  doubt: Text | undefined,
   nowMs: number,
 ): SubmissionResult {
   const { name, identity } = absent;
@@ -69,12 +70,12 @@ export function heldResult(
 export function unfinished(
   lab: LabInfo,
   reason: 'interrupted' | 'internal-error',
-  message: string,
+  message: Text,
   hash: string | undefined,
 ): LabOutcome {
   return {
     ...unscored(lab, 'not-graded', message, hash),
-    holds: [hold(reason, message.split('\n')[0] ?? '')],
+    holds: [hold(reason, firstLine(message))],
   };
 }
 
@@ -98,7 +99,7 @@ export function resultOf(name: string, outcomes: readonly LabOutcome[]): Submiss
 export function unscored(
   lab: LabInfo,
   status: 'missing' | 'refused' | 'not-graded',
-  reason: string,
+  reason: Text,
   hash?: string,
 ): LabResult {
   const possible = sum(testsOf(lab).map(({ points }) => points));

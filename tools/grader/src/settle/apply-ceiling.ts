@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { roundPoints, shortPoints, type Ceiling } from '@lockstep/runs';
 import type { LabResult } from '../formats/results.ts';
 import { manualPointsOf } from './manual-points.ts';
@@ -11,8 +11,8 @@ export function applyCeiling({ ceiling, ...lab }: LabResult): LabResult {
 }
 
 /** Describes how many points the safety ceiling removed. */
-export function describeCappedPoints(result: LabResult, { before }: Ceiling): string {
-  const [from, to] = [before, result.points - manualPointsOf(result)].map(shortPoints);
+export function describeCappedPoints(result: LabResult, { before }: Ceiling): Text {
+  const [from, to] = [shortPoints(before), shortPoints(result.points - manualPointsOf(result))];
   return result.manual === undefined
     ? msg`The safety ceiling lowers ${result.lab} from ${from} to ${to} points.`
     : msg`The ceiling applies only to the tests of ${result.lab}, and lowers them from ${from} to ${to} points.`;

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { joinTexts, msg, type Text } from '@lockstep/sentences';
 import { shortPoints, sum } from '@lockstep/runs';
 import { nameOfItem } from '../settings/manual-items.ts';
 import type { LabResult, SubmissionResult } from '../formats/results.ts';
@@ -9,7 +9,7 @@ import { givenItems, manualPointsOf } from './manual-points.ts';
 export interface Adjustment {
   /** The points that it added. A deduction is negative. */
   readonly points: number;
-  readonly cause: string;
+  readonly cause: Text;
   /** True for points that come on top, which have a plus sign even if they are 0. */
   readonly isAdded?: true;
 }
@@ -47,7 +47,7 @@ export function adjustmentsOfLab(result: LabResult): Adjustment[] {
 export function adjustmentsOfTotal({ points, late, override }: SubmissionResult): Adjustment[] {
   const earned = override?.earned ?? points;
   return [
-    ...(late === undefined ? [] : [{ points: earned - late.before, cause: `${timeLate(late)} late` }]),
+    ...(late === undefined ? [] : [{ points: earned - late.before, cause: msg`${timeLate(late)} late` }]),
     ...(override === undefined ? [] : [{ points: points - earned, cause: 'override of the total' }]),
   ];
 }
@@ -62,13 +62,8 @@ export function adjustmentsOf(row: SubmissionResult): Adjustment[] {
  * adjustments.
  *
  * @param points the points after all adjustments.
- * @param say translates a cause.
  */
-export function formatArithmetic(
-  points: number,
-  adjustments: readonly Adjustment[],
-  say: (cause: string) => string = (cause) => cause,
-): string {
+export function formatArithmetic(points: number, adjustments: readonly Adjustment[]): Text {
   if (adjustments.length === 0) return '';
   let exact = points - sum(adjustments.map((one) => one.points));
   const start = shortPoints(Math.abs(exact));
@@ -77,7 +72,7 @@ export function formatArithmetic(
     const change = shortPoints(exact + one.points) - shortPoints(exact);
     exact += one.points;
     const isGain = change > 0 || one.isAdded === true;
-    return `${isGain ? '+' : '−'} ${shortPoints(Math.abs(change))} (${say(one.cause)})`;
+    return msg`${isGain ? '+' : '−'} ${shortPoints(Math.abs(change))} (${one.cause})`;
   });
-  return `${start} ${terms.join(' ')} = ${shortPoints(points)}`;
+  return msg`${start} ${joinTexts(terms, ' ')} = ${shortPoints(points)}`;
 }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { suggestStudents, type Identity, type MatchedClass } from '../reconcile/match.ts';
 import { GradingError } from '../formats/grading-error.ts';
 import { anyPolicy } from '../reconcile/handed-in.ts';
@@ -55,8 +55,8 @@ export function checkLists(
       )
         continue;
       throw new GradingError(
-        `The roster has "${time}" for ${id}${whyUnclear(time)}; ` +
-          'write times as 2026-10-01 23:59:00, optionally with a time zone.',
+        msg`The roster has "${time}" for ${id}${whyUnclear(time)}; write times as 2026-10-01 23:59:00, optionally with
+          a time zone.`,
       );
     }
   }
@@ -72,25 +72,26 @@ export function refuseUnknownStudents({ identities, absent }: MatchedClass): voi
     .filter(({ onlyIn, hasLeft }) => onlyIn === 'supplement' && hasLeft !== true);
   const [line] = unknown.filter(isException);
   if (line === undefined) return;
+  const { place = '' } = line;
   const known = [...identities.values(), ...absent.map(({ identity }) => identity)].filter(
     ({ entries }) => !entries.some((entry) => unknown.includes(entry)),
   );
   const namesakes = known.flatMap(({ entries }) => entries).filter(({ keys }) => keys.has(plainKey(line.id)));
   if (namesakes.length > 1)
     throw new GradingError(
-      `${line.place}: several students are called "${line.id}". Use one of their ids: ` +
-        `${namesakes.map(({ id }) => id).join(', ')}.`,
+      msg`${place}: several students are called "${line.id}". Use one of their ids:
+        ${namesakes.map(({ id }) => id).join(', ')}.`,
     );
   const suggestion = suggestStudents(`${line.id} ${line.name ?? ''}`, known);
   // Only the class list connects a student's several ids, so the work of a student who has left can't be recognized.
   throw new GradingError(
-    `${line.place}: "${line.id}" isn't in the class list, and no submission has that id. If it's mistyped, correct ` +
-      `it. If the student has left the class, remove the line.${suggestion}`,
+    msg`${place}: "${line.id}" isn't in the class list, and no submission has that id. If it's mistyped, correct it. If
+      the student has left the class, remove the line.${suggestion}`,
   );
 }
 
 /** Each platform's list has other names. Moodle's has no logins. */
-function describeNames(identities: readonly Identity[]): string {
+function describeNames(identities: readonly Identity[]): Text {
   const example = identities.find(({ students }) => students.length === 1) ?? identities[0];
   if (example === undefined) return '';
   const names = [...example.keys].map((key) => `"${key}"`).join(', ');

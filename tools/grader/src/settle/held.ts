@@ -1,6 +1,6 @@
 /* The teacher's list of held grades, which the terminal and the report both show. */
 import { shortPoints } from '@lockstep/runs';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import {
   HOLD_REASONS,
   isAboutOwner,
@@ -11,15 +11,16 @@ import {
 } from '../formats/holds.ts';
 import { isSameRow } from '../formats/merge-rows.ts';
 import type { SubmissionResult } from '../formats/results.ts';
+import { distinctTexts } from '../formats/texts.ts';
 import { isPlainlyMissing } from './missing-work.ts';
 
 /** Held grades that the same step settles. */
 export interface HeldGroup {
   readonly reason: HoldReason;
-  readonly title: string;
-  readonly advice: string;
+  readonly title: Text;
+  readonly advice: Text;
   /** What is doubtful, if that is the same for all of these grades. */
-  readonly text?: string;
+  readonly text?: Text;
   readonly grades: readonly HeldGrade[];
   /** The line under `accept` that gives students the points shown. It names only those for whom that can be right. */
   readonly accept?: string;
@@ -29,7 +30,7 @@ export interface HeldGroup {
 export interface HeldGrade {
   readonly row: SubmissionResult;
   /** What is doubtful, unless the group says it. */
-  readonly texts: readonly string[];
+  readonly texts: readonly Text[];
 }
 
 /** With more students than this, the line under `accept` may say `all`. */
@@ -52,17 +53,17 @@ export function groupHeld(submissions: readonly SubmissionResult[]): HeldGroup[]
   const doubts = heldRows(submissions).flatMap((row) => (row.holds ?? []).map((one) => ({ ...one, row })));
   return (Object.keys(HOLD_REASONS) as HoldReason[]).flatMap((reason) => {
     const own = doubts.filter((one) => one.reason === reason);
-    const steps = [...new Set(own.map(({ advice }) => advice))];
+    const steps = distinctTexts(own.map(({ advice }) => advice));
     return steps.map((advice) => {
-      const same = own.filter((one) => one.advice === advice);
+      const same = own.filter((one) => String(one.advice) === String(advice));
       const accept = acceptLine(reason, same, steps.length === 1, submissions);
       return { ...groupOf(reason, advice, same), ...(accept !== undefined && { accept }) };
     });
   });
 }
 
-function groupOf(reason: HoldReason, advice: string, doubts: readonly RowDoubt[]): HeldGroup {
-  const textsIn = (some: readonly Hold[]): string[] => [...new Set(some.map(({ text }) => text))];
+function groupOf(reason: HoldReason, advice: Text, doubts: readonly RowDoubt[]): HeldGroup {
+  const textsIn = (some: readonly Hold[]): Text[] => distinctTexts(some.map(({ text }) => text));
   const rows = [...new Set(doubts.map(({ row }) => row))];
   const [text, ...others] = textsIn(doubts);
   const isShared = text !== undefined && others.length === 0;
@@ -78,8 +79,8 @@ function groupOf(reason: HoldReason, advice: string, doubts: readonly RowDoubt[]
   };
 }
 
-function describeMissing(students: number): string {
-  return `${pluralize(students, 'student')} ${students === 1 ? 'has' : 'have'} no work`;
+function describeMissing(students: number): Text {
+  return students === 1 ? '1 student has no work' : msg`${students} students have no work`;
 }
 
 /**
@@ -129,12 +130,12 @@ function asYaml(name: string): string {
 }
 
 /** The heading of the list. */
-export function describeHeld(rows: readonly SubmissionResult[]): string {
-  return `${pluralize(rows.length, 'grade')} ${rows.length === 1 ? 'is' : 'are'} held`;
+export function describeHeld(rows: readonly SubmissionResult[]): Text {
+  return rows.length === 1 ? '1 grade is held' : msg`${rows.length} grades are held`;
 }
 
 /** The points that a held grade would get. */
-export function describeWouldGet({ points, possible }: SubmissionResult): string {
+export function describeWouldGet({ points, possible }: SubmissionResult): Text {
   return msg`would get ${shortPoints(points)} of ${shortPoints(possible)}`;
 }
 
@@ -143,7 +144,7 @@ const TO_OVERRIDE =
   'grading.yaml. Its header is `student,test,points,reason`.';
 
 /** Tells the teacher how to work through the list. */
-export function howToSettle(groups: readonly HeldGroup[], assignment: string | undefined): string[] {
+export function howToSettle(groups: readonly HeldGroup[], assignment: string | undefined): Text[] {
   const place =
     assignment === undefined
       ? 'To accept the points shown, copy the line that is offered under `accept:` in grading.yaml.'

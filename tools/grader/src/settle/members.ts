@@ -1,5 +1,5 @@
 /* The members of a group share their tests' points, but can have their own overrides and late days. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
 import type { Identity } from '../reconcile/match.ts';
 import type { Person } from '../formats/submission.ts';
@@ -77,7 +77,7 @@ export function besides(own: readonly Override[], shared: readonly Override[]): 
 }
 
 /** Tells the teacher what one member gets. */
-export function noteOnMember(row: SubmissionResult): string {
+export function noteOnMember(row: SubmissionResult): Text {
   const who = row.students?.[0]?.name ?? row.students?.[0]?.id ?? row.name;
   if (row.status !== 'graded') return msg`The grade of ${who} is held.`;
   const points = formatArithmetic(row.points, adjustmentsOf(row)) || shortPoints(row.points);

@@ -14,12 +14,9 @@ import { isOutdated, isUnchanged, type OverrideState } from './situation.ts';
 /** Finds the overrides of a lab or of the total whose work has changed, or earns other points, as after an award. */
 export function outdatedOverrides(standings: readonly OverrideState[]): Hold[] {
   return standings.filter(isOutdated).map(({ target, scored, given, now }) => {
-    const amounts = [
-      scored.points,
-      scored.override?.earned ?? 0,
-      (given.earnedPercent * scored.possible) / 100,
-    ];
-    const [points, earned, before] = amounts.map(shortPoints);
+    const points = shortPoints(scored.points);
+    const earned = shortPoints(scored.override?.earned ?? 0);
+    const before = shortPoints((given.earnedPercent * scored.possible) / 100);
     const text =
       given.work === now.work
         ? msg`The override of ${target} gives ${points} points. The work earned ${before} then, and earns
@@ -38,10 +35,10 @@ export function outdatedOverrides(standings: readonly OverrideState[]): Hold[] {
 export function unansweredBy(total: OverrideState, doubts: readonly Hold[]): Hold[] {
   const remaining = isUnchanged(total) ? doubts.filter(({ reason }) => isAboutOwner(reason)) : doubts;
   return remaining.map((doubt) => {
-    const why = isAboutOwner(doubt.reason)
-      ? "An override doesn't settle this."
-      : 'The work or the terms have changed since the override.';
-    return { ...doubt, text: `${doubt.text} ${why}` };
+    const text = isAboutOwner(doubt.reason)
+      ? msg`${doubt.text} An override doesn't settle this.`
+      : msg`${doubt.text} The work or the terms have changed since the override.`;
+    return { ...doubt, text };
   });
 }
 

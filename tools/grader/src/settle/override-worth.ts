@@ -7,7 +7,7 @@ import type { Grading } from '../read/grading.ts';
 import type { Override } from '../read/lists/overrides.ts';
 import { maximumOf, overrideTargets, type LabPlan } from '../settings/plan.ts';
 import type { ManualResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
-import { affectsScore, supersededNote } from '../score/remedies.ts';
+import { affectsScore } from '../score/remedies.ts';
 
 /**
  * Returns the maximum points of a test, an item, a lab or the total. Overrides are measured against this maximum, even
@@ -48,6 +48,20 @@ export function isSuperseded(
   return isDropped(plans, target) || shortPoints(points) <= shortPoints(scoreIn(row, target)?.points ?? 0);
 }
 
+/** Lists the overridden tests whose scores won't show the override. */
+export function unscoredTargets(
+  overrides: readonly Override[],
+  row: SubmissionResult,
+  plans: readonly LabPlan[],
+): string[] {
+  // If the code couldn't run, its lab gets the points of its tests.
+  const hasNotRun = ({ target }: Override): boolean =>
+    !isManual(plans, target) &&
+    row.labs.some(({ lab, tests }) => tests.length === 0 && target.startsWith(`${lab}/`));
+  const unscored = overrides.filter((one) => isSuperseded(one, row, plans) || hasNotRun(one));
+  return [...new Set(unscored.map(({ target }) => target))];
+}
+
 function isDropped(plans: readonly LabPlan[], test: string): boolean {
   return plans.some(({ dropped = [] }) => dropped.includes(test));
 }
@@ -72,11 +86,11 @@ export function refuseShiftedOverrides(before: Results, { overrides, plans }: Gr
   const shifted = overrides.flatMap((override) => {
     const { student, target, points, outOf } = override;
     if (outOf !== undefined || points === 0 || !targets.includes(target)) return [];
-    const rows = rowsOfStudent(before.submissions, student).flatMap((one) => one.members ?? one);
+    const rows = rowsOfStudent(before.submissions, student);
     // An override that an award has replaced comes back if the award ends, or is worth less.
-    const row = rows.find(
-      (one) => hasApplied(one, override) || one.notes?.includes(supersededNote(override)),
-    );
+    const row =
+      rows.flatMap((one) => one.members ?? one).find((one) => hasApplied(one, override)) ??
+      rows.find(({ unscoredOverrides }) => unscoredOverrides?.includes(target));
     const then = row && earlierWorth(before, row, target);
     if (row === undefined || then === undefined || Math.abs(then - worthOf(plans, target)) < 0.001) return [];
     return `${student}, ${target}: "${points} of ${shortPoints(scoreIn(row, target)?.possible ?? then)}"`;
@@ -95,9 +109,7 @@ function scoreIn({ labs }: SubmissionResult, id: string): TestResult | ManualRes
 function hasApplied(row: SubmissionResult, { target, points }: Override): boolean {
   const scored =
     target === 'total' ? row : (row.labs.find(({ lab }) => lab === target) ?? scoreIn(row, target));
-  // If the code couldn't run, its lab lists the overrides of its tests.
-  if (scored === undefined) return row.labs.some(({ override }) => override?.reason.includes(`${target}: `));
-  return scored.override !== undefined && roundPoints(scored.points) === roundPoints(points);
+  return scored?.override !== undefined && roundPoints(scored.points) === roundPoints(points);
 }
 
 function earlierWorth({ labs }: Results, row: SubmissionResult, target: string): number | undefined {

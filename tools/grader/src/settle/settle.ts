@@ -8,7 +8,7 @@ import type { SubmissionResult } from '../formats/results.ts';
 import { overridesOf } from './check-lists.ts';
 import { besides, divideOverrides, noteOnMember, setForEach } from './members.ts';
 import { spendDays } from '../time/term-needs.ts';
-import { inPoints, isSuperseded } from './override-worth.ts';
+import { inPoints, isSuperseded, unscoredTargets } from './override-worth.ts';
 import { unscopedOverrides } from './override-doubts.ts';
 import { noteOnRemedy, supersededNote } from '../score/remedies.ts';
 import { Settlement, type SubmissionMetadata } from './settlement.ts';
@@ -53,7 +53,8 @@ export function settle(
     return { ...row, termLateDays: { left, ...(needs.length > 0 && { needs }), ...(unit && { unit }) } };
   };
   const least = Math.min(...people.map(leftTo));
-  const group = settleWith(shared, people);
+  const unscoredOverrides = unscoredTargets(given, result, grading.plans);
+  const group = { ...settleWith(shared, people), ...(unscoredOverrides.length > 0 && { unscoredOverrides }) };
   const isApart = ([student, overrides]: readonly [Person, readonly Override[]]): boolean =>
     overrides.some(applies) || (group.late !== undefined && leftTo(student) !== least);
   if (!own.entries().some(isApart)) return group;

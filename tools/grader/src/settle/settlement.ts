@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { deduct, roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { doubtOnDraft, doubtUntil } from '../reconcile/evidence.ts';
 import { handedInMs } from '../reconcile/handed-in.ts';
@@ -9,6 +9,7 @@ import type { Override } from '../read/lists/overrides.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import { isSamePerson } from '../read/lists/term-days.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
+import { distinctTexts } from '../formats/texts.ts';
 import type { SettledWork } from '../formats/settled-work.ts';
 import { answerDoubts, type Accepted } from './accept.ts';
 import { applyCeiling } from './apply-ceiling.ts';
@@ -109,7 +110,7 @@ export class Settlement {
     this.#time = handedInMs(identity, handin, grading);
   }
 
-  settle(result: SubmissionResult, remarks: readonly string[]): SubmissionResult {
+  settle(result: SubmissionResult, remarks: readonly Text[]): SubmissionResult {
     const scored = this.#score(result);
     const targets = this.#share.overrides.map(({ target }) => target);
     const standings = overrideStatesOf(targets, scored, this.#earlier, this.#grading);
@@ -117,22 +118,20 @@ export class Settlement {
     const { open, settled, marks } = answerDoubts(doubts, this.#handin.accepted ?? [], scored, this.#earlier);
     const givenFor = overrideSnapshotsOf(standings, this.#earlier);
     const { routineNotes = [] } = this.#handin;
-    const notes = [
-      ...new Set([
-        ...routineNotes,
-        ...this.#notes(result),
-        ...remarks,
-        ...(scored.labs.some((lab) => lab.status === 'graded') ? this.#notesOnTime() : []),
-        ...settled.map(({ text }) => `Accepted: ${text}`),
-      ]),
-    ];
+    const notes = distinctTexts([
+      ...routineNotes,
+      ...this.#notes(result),
+      ...remarks,
+      ...(scored.labs.some((lab) => lab.status === 'graded') ? this.#notesOnTime() : []),
+      ...settled.map(({ text }) => msg`Accepted: ${text}`),
+    ]);
     const row: SubmissionResult = {
       ...scored,
       ...(open.length > 0 && { status: 'not-graded', holds: [...open] }),
       ...(Object.keys(givenFor).length > 0 && { givenFor }),
       ...(Object.keys(marks).length > 0 && { accepted: marks }),
       ...(notes.length > 0 && { notes }),
-      ...(routineNotes.length > 0 && { routineNotes: [...new Set(routineNotes)] }),
+      ...(routineNotes.length > 0 && { routineNotes: distinctTexts(routineNotes) }),
       labs: scored.labs.map((lab) => this.#reviewed(lab, result, standings, settled)),
     };
     return withSettledWork(row, this.#settledWork);
@@ -432,12 +431,12 @@ export class Settlement {
   }
 
   /** Explains the rules that decided the penalty, where the teacher may not expect them. */
-  #notesOnTime(): string[] {
+  #notesOnTime(): Text[] {
     const time = this.#time;
     const policies = this.#policies;
     if (time === undefined || policies.length === 0) return [];
     const { entries } = this.#identity;
-    const notes: string[] = [];
+    const notes: Text[] = [];
     const costs = (policy: LatePolicy, atMs = time): number =>
       1 - (this.#latenessBy(policy, atMs)?.factor ?? 1);
     const extensions = entries.flatMap(({ extendedTo, extraDays, standingDays }) => [
@@ -461,7 +460,7 @@ export class Settlement {
     return notes;
   }
 
-  #notes(result: SubmissionResult): string[] {
+  #notes(result: SubmissionResult): Text[] {
     const { entries, notes: found } = this.#identity;
     const moot = this.#found(result).filter((doubt) => isMoot(doubt, result));
     return [

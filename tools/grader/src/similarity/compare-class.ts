@@ -175,7 +175,7 @@ function coverageOf(
     {
       reason: 'known-unusable',
       names: known.flatMap((one) =>
-        !one.isNamed || used.includes(one) || (isLong(one) && long.length === 0) ? [] : one.title,
+        !one.isNamed || used.includes(one) || (isLong(one) && long.length === 0) ? [] : String(one.title),
       ),
     },
   ];

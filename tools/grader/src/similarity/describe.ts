@@ -1,4 +1,4 @@
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import type { Coverage } from '../formats/results.ts';
 import type { SimilarPair } from './similarity.ts';
 
@@ -17,7 +17,7 @@ const GAPS: Readonly<Record<Coverage['gaps'][number]['reason'], string>> = {
 
 /** Translates and joins the parts of a sentence. */
 export interface Wording {
-  readonly say: (text: string) => string;
+  readonly say: (text: Text) => string;
   readonly list: (names: readonly string[]) => string;
 }
 
@@ -41,7 +41,7 @@ export function describeGroup(
   { say, list }: Wording,
 ): string {
   const students = new Set(
-    pairs.flatMap(({ submission, other, isKnown }) => (isKnown ? submission : [submission, other])),
+    pairs.flatMap(({ submission, other, isKnown }) => (isKnown ? submission : [submission, String(other)])),
   );
   const known = new Set(pairs.flatMap(({ other, isKnown }) => (isKnown ? say(other) : [])));
   const all = [...[...students].sort(new Intl.Collator('en', { numeric: true }).compare), ...known];
@@ -49,5 +49,5 @@ export function describeGroup(
   const [{ file }] = pairs;
   if (file !== undefined) return say(msg`${first} and ${last} have an identical file, ${file}`);
   const [most, least] = [pairs[0], pairs.at(-1)].map((pair) => Math.round((pair?.share ?? 0) * 100));
-  return say(msg`${first} and ${last} share ${least === most ? most : `${least}–${most}`} %`);
+  return say(msg`${first} and ${last} share ${least === most ? `${most}` : `${least}–${most}`} %`);
 }

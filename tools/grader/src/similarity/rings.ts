@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import type { SimilarPair } from './similarity.ts';
 
 /** Disjoint sets. */
@@ -22,8 +23,8 @@ export class DisjointSets<T> {
 /** Sorts pairs into groups that are connected by matches, or that have one file in common. Keeps their order. */
 export function groupsOf<T extends Omit<SimilarPair, 'passages'>>(pairs: readonly T[]): [T, ...T[]][] {
   const rings = new DisjointSets<string>();
-  const keyOf = ({ lab, file }: T, name: string, isKnown = false): string =>
-    JSON.stringify([lab, file, name, isKnown]);
+  const keyOf = ({ lab, file }: T, name: Text, isKnown = false): string =>
+    JSON.stringify([lab, file, String(name), isKnown]);
   for (const pair of pairs) rings.join(keyOf(pair, pair.submission), keyOf(pair, pair.other, pair.isKnown));
   const groups = new Map<unknown, [T, ...T[]]>();
   for (const pair of pairs) {

@@ -1,10 +1,11 @@
+import type { Text } from '@lockstep/sentences';
 import type { Passage } from './passages.ts';
 import type { Files } from './tokens.ts';
 
 /** Code that isn't a classmate's. */
 export interface KnownCode {
   /** What the report calls it. */
-  readonly title: string;
+  readonly title: Text;
   /** Its folder under `--sources`. */
   readonly name: string;
   readonly files: Files;
@@ -24,7 +25,7 @@ export interface SimilarPair {
   readonly lab: string;
   readonly submission: string;
   /** A classmate's submission, or the title of known code. */
-  readonly other: string;
+  readonly other: Text;
   readonly isKnown: boolean;
   /** How much of the smaller one is shared, from 0 to 1. */
   readonly share: number;

@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import type { LabResult } from '../formats/results.ts';
+import { firstLine } from '../formats/texts.ts';
 import type { Files } from './tokens.ts';
 
 const storedSchema = z.object({ hash: z.string(), files: z.array(z.tuple([z.string(), z.string()])) });
@@ -11,7 +12,7 @@ const ENDING = '.code.json';
 
 /** Ties stored code to a result. Code that didn't build has no hash, so the reason stands in for it. */
 export function keyOf({ hash, reason = '' }: LabResult): string {
-  return hash ?? reason.split('\n')[0] ?? '';
+  return hash ?? String(firstLine(reason));
 }
 
 /** True for a file that {@link StoredCode} has written. */

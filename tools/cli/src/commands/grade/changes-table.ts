@@ -21,12 +21,12 @@ export function showChanges(io: Io, before: Results, after: Results): void {
     ...one,
     name: fullNameIn(everybody, one.name),
   }));
-  const [old, own] = [before, after].map(({ labs }) =>
+  const labIdsOf = ({ labs }: Results): string =>
     labs
       .map(({ id }) => id)
       .sort()
-      .join(', '),
-  );
+      .join(', ');
+  const [old, own] = [labIdsOf(before), labIdsOf(after)];
   const ungraded = after.submissions.filter(({ status }) => status !== 'graded').map(fullName);
   io.out('');
   if (old !== own) io.out(localize(io, msg`The earlier results are for ${old}, but these are for ${own}.`));

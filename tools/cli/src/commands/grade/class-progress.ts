@@ -2,7 +2,7 @@ import { fullName, type Activity, type GradeProgress, type SubmissionResult } fr
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { Presets, SingleBar } from 'cli-progress';
 import { localize, type Io } from '../../terminal/io.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import { scoreLine } from './class-table.ts';
 import { duration } from './duration.ts';
 import { Pace } from './pace.ts';
@@ -25,7 +25,7 @@ export class ClassProgress implements GradeProgress {
   readonly #startedAt: number;
   /** The submissions that are between runs, starting with the one that has been for longest. */
   readonly #busy = new Map<string, Activity>();
-  #saidAt: number;
+  #printedAt: number;
 
   /** @param clock returns the time in ms. */
   constructor(io: Io, clock: () => number = () => performance.now()) {
@@ -33,7 +33,7 @@ export class ClassProgress implements GradeProgress {
     this.#clock = clock;
     this.#pace = new Pace(clock);
     this.#startedAt = clock();
-    this.#saidAt = this.#startedAt;
+    this.#printedAt = this.#startedAt;
     // Keep updating while nothing finishes, so the user can see that grading hasn't stalled.
     this.#timer = setInterval(() => this.#show(), BAR_EVERY_MS);
     if (!io.isLive) return;
@@ -90,7 +90,7 @@ export class ClassProgress implements GradeProgress {
     const { all, done, runs, slowest } = this.#pace;
     const leftMs = this.#pace.leftMs();
     const parts = [
-      `${done} of ${pluralize(all, 'submission')}`,
+      all === 1 ? msg`${done} of 1 submission` : msg`${done} of ${all} submissions`,
       pluralize(runs, 'run'),
       ...[...this.#busy].slice(0, 1).map(([name, activity]) => describeActivity(activity, name)),
       ...(leftMs === undefined || leftMs < 1000 || done === all
@@ -98,7 +98,7 @@ export class ClassProgress implements GradeProgress {
         : [msg`about ${duration(leftMs)} to go`]),
       ...(slowest === undefined
         ? []
-        : [`slowest: ${fit(visibleText(slowest.name), 24)} (${duration(slowest.ms)})`]),
+        : [msg`slowest: ${fit(visibleText(slowest.name), 24)} (${duration(slowest.ms)})`]),
     ];
     return parts.map((part) => localize(this.#io, part)).join(localize(this.#io, ', '));
   }
@@ -113,13 +113,13 @@ export class ClassProgress implements GradeProgress {
     const now = this.#clock();
     const [least, most] = LINE_EVERY_MS;
     const pause = Math.min(most, Math.max(least, (now - this.#startedAt) / 10));
-    if (now - this.#saidAt < pause) return;
-    this.#saidAt = now;
+    if (now - this.#printedAt < pause) return;
+    this.#printedAt = now;
     this.#io.err(localize(this.#io, 'grading: ') + this.sentence());
   }
 }
 
-function describeActivity(activity: Activity, submission: string): string {
+function describeActivity(activity: Activity, submission: string): Text {
   const name = fit(visibleText(submission), 24);
   if (activity === 'compiling') return msg`compiling the code of ${name}`;
   return activity === 'recording'

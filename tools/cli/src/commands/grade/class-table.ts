@@ -3,6 +3,7 @@ import {
   adjustmentsOfLab,
   adjustmentsOfTotal,
   causeOf,
+  firstLine,
   formatArithmetic,
   fullName,
   fullNameIn,
@@ -23,7 +24,7 @@ import { fit, visibleText } from '@lockstep/test-harness/trace';
 import { join } from 'node:path';
 import { localize, type Io } from '../../terminal/io.ts';
 import { formatPoints, outOf, renderTable } from '../../terminal/table.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import { showHeld } from './held-list.ts';
 import { studentNamesOf } from './preview-table.ts';
 
@@ -39,7 +40,7 @@ export function showClass(
   io: Io,
   { results: all, updated, similarity }: FolderGrade,
   out: string,
-  warnings: readonly string[] = [],
+  warnings: readonly Text[] = [],
 ): void {
   const own = all.submissions.filter(({ name }) => updated.has(name));
   const results = own.length === 0 ? all : { ...all, submissions: own };
@@ -72,7 +73,7 @@ export function showClass(
   showHeld(io, all);
   io.out(renderTable(io, columns, rows));
   const others = all.submissions.length - results.submissions.length;
-  if (others > 0) io.out(localize(io, `${pluralize(others, 'other result')} unchanged`));
+  if (others > 0) io.out(localize(io, msg`${pluralize(others, 'other result')} unchanged`));
   for (const line of describeRemedies(all)) io.out(visibleText(localize(io, line)));
   showNotes(io, results.submissions);
   if (similarity !== undefined) showSimilarity(io, similarity, all);
@@ -86,8 +87,8 @@ export function showClass(
         localize(io, msg`${describeHeld(held)}. The list is above the table, and in the report.`),
       ),
     );
-  io.out(localize(io, `Report:  ${join(out, 'report.html')}`));
-  io.out(localize(io, `Results: ${join(out, 'results.json')}`));
+  io.out(localize(io, msg`Report:  ${join(out, 'report.html')}`));
+  io.out(localize(io, msg`Results: ${join(out, 'results.json')}`));
 }
 
 interface Line {
@@ -104,7 +105,7 @@ interface Line {
 function linesOf(io: Io, submission: SubmissionResult, room: number): Line[] {
   const { labs, status, holds = [] } = submission;
   const why = (points: number, adjustments: readonly Adjustment[], rest = ''): string => {
-    const arithmetic = formatArithmetic(points, adjustments, (cause) => localize(io, cause));
+    const arithmetic = localize(io, formatArithmetic(points, adjustments));
     const left = arithmetic === '' ? room : Math.max(12, room - arithmetic.length - 2);
     return [arithmetic, fit(visibleText(rest), left)].filter((text) => text !== '').join('; ');
   };
@@ -132,14 +133,17 @@ const SHOWN = { notes: 10, names: 3 };
 
 /** Prints each distinct note once, with the submissions it applies to. Routine notes come first, and may be cut. */
 function showNotes(io: Io, submissions: readonly SubmissionResult[]): void {
-  const names = new Map<string, string[]>();
+  const notes = new Map<string, { text: Text; names: string[] }>();
   for (const row of submissions)
-    for (const note of row.notes ?? []) names.getOrInsert(note, []).push(fullName(row));
-  if (names.size > 0) io.out('');
-  const show = (note: string): void =>
-    io.out(visibleText(`${shortList(io, names.get(note) ?? [], SHOWN.names)}: ${localize(io, note)}`));
-  const others = new Set(submissions.flatMap(otherNotes));
-  const routine = [...names.keys()].filter((note) => !others.has(note));
+    for (const text of row.notes ?? [])
+      notes.getOrInsert(String(text), { text, names: [] }).names.push(fullName(row));
+  if (notes.size > 0) io.out('');
+  const show = (english: string): void => {
+    const { text = english, names = [] } = notes.get(english) ?? {};
+    io.out(visibleText(`${shortList(io, names, SHOWN.names)}: ${localize(io, text)}`));
+  };
+  const others = new Set(submissions.flatMap(otherNotes).map(String));
+  const routine = [...notes.keys()].filter((note) => !others.has(note));
   routine.slice(0, SHOWN.notes).forEach(show);
   if (routine.length > SHOWN.notes)
     io.out(localize(io, msg`${pluralize(routine.length - SHOWN.notes, 'further note')} in the report`));
@@ -155,7 +159,7 @@ function showSimilarity(
   { submissions, similarity: coverage = [] }: Results,
 ): void {
   const nameOf = (name: string): string => fullNameIn(submissions, name);
-  const say = (text: string): string => localize(io, text);
+  const say = (text: Text): string => localize(io, text);
   const list = (names: readonly string[]): string => shortList(io, names.map(nameOf), SIMILAR.names);
   const groups = groupsOf(pairs);
   io.out('');
@@ -182,10 +186,12 @@ function shortList(io: Io, names: readonly string[], most: number): string {
 
 /** Summarizes a submission in one line of the progress log. */
 export function scoreLine(io: Io, { status, points, possible, labs, holds }: SubmissionResult): string {
-  const reason = (holds?.[0]?.text ?? labs.find((lab) => lab.reason !== undefined)?.reason)?.split('\n')[0];
+  const reason = holds?.[0]?.text ?? labs.find((lab) => lab.reason !== undefined)?.reason;
   const score =
     status === 'not-graded' ? 'held' : msg`${formatPoints(points)} of ${formatPoints(possible)} points`;
-  return localize(io, score) + (reason === undefined ? '' : ` (${visibleText(localize(io, reason))})`);
+  return (
+    localize(io, score) + (reason === undefined ? '' : ` (${visibleText(localize(io, firstLine(reason)))})`)
+  );
 }
 
 function pointsOf(
@@ -212,12 +218,12 @@ function whatHappened(io: Io, { reason, tests, raceCheck }: LabResult): string {
   const counts = new Map<string, number>();
   for (const { failure } of tests) {
     if (failure === undefined) continue;
-    const what = causeOf(failure);
+    const what = causeOf(failure, (text) => localize(io, text));
     counts.set(what, (counts.get(what) ?? 0) + 1);
   }
   const reasons = [...counts]
     .sort(([, a], [, b]) => b - a)
-    .map(([what, n]) => (n === 1 ? localize(io, what) : `${localize(io, what)} (${n})`));
+    .map(([what, n]) => (n === 1 ? what : `${what} (${n})`));
   const races = raceCheck?.races.length ?? 0;
   // The table cuts off the end of the list.
   if (races > 0) reasons.unshift(localize(io, pluralize(races, 'data race')));

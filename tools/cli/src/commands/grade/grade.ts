@@ -8,6 +8,8 @@ import {
   notesOnOutdatedTerm,
   previewClass,
   ResultsFolder,
+  rowInEnglish,
+  toStoredResults,
   withControlRuns,
   type ClassList,
   type Difference,
@@ -46,7 +48,7 @@ import { defaultJobs } from '../../terminal/options.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { renderTable } from '../../terminal/table.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, textOfError, type Text } from '@lockstep/sentences';
 import { showChanges } from './changes-table.ts';
 import { ClassProgress } from './class-progress.ts';
 import { showClass } from './class-table.ts';
@@ -71,7 +73,7 @@ export async function grade(
     force: options.force,
   };
   checkResultsFolder(options.out, rules);
-  const folder = new ResultsFolder(options.out, pageLanguageOptions(io).speech);
+  const folder = new ResultsFolder(options.out, pageLanguageOptions(io).localizer);
   const prepared = await withUsageErrors(() => prepareGrading(paths, labs, folder, options));
   const { list, grading } = prepared;
   if (options.sources !== undefined) {
@@ -101,7 +103,7 @@ export async function grade(
   });
   if (graded.faults.length > 0) writeErrorDetails(graded.faults.join('\n\n'));
   const isForPrograms = options.json === true || options.ndjson === true;
-  if (options.json === true) io.out(JSON.stringify(graded.results, null, 2));
+  if (options.json === true) io.out(JSON.stringify(toStoredResults(graded.results), null, 2));
   else if (!isForPrograms) showClass(io, graded, options.out, grading.notes);
   const kept = graded.results.submissions.length - graded.updated.size;
   showComparisons(isForPrograms ? toErrors(io) : io, graded, isInterrupted ? undefined : compared);
@@ -157,7 +159,7 @@ async function run(
   // Node lets the heap grow to several times the live data. The child processes need that memory.
   setFlagsFromString('--heap-growing-percent=30');
   const progress = new ClassProgress(io);
-  const say = (sentence: string): void => io.err(`lockstep: ${visibleText(localize(io, sentence))}`);
+  const say = (message: Text): void => io.err(`lockstep: ${visibleText(localize(io, message))}`);
   progress.line(
     localize(
       io,
@@ -187,7 +189,9 @@ async function run(
         onSetAside: say,
         onWait: say,
         progress,
-        ...(options.ndjson === true ? { onResult: (result) => io.out(JSON.stringify(result)) } : {}),
+        ...(options.ndjson === true
+          ? { onResult: (result) => io.out(JSON.stringify(rowInEnglish(result))) }
+          : {}),
       }),
     );
   } finally {
@@ -205,7 +209,7 @@ function readExpected(file: string): Expected {
   try {
     json = readJson(resolve(file), RESULTS_LIMIT);
   } catch (error) {
-    throw new UsageError(msg`Can't read expected scores from ${file}: ${(error as Error).message}`);
+    throw new UsageError(msg`Can't read expected scores from ${file}: ${textOfError(error)}`);
   }
   const parsed = expectedSchema.safeParse(json);
   if (parsed.success) return parsed.data;
@@ -242,7 +246,8 @@ function settle(
   if (ungraded.length > 0) {
     const what = "some students weren't graded, through no fault of their own; see the held grades.";
     io.err(`lockstep: ${localize(io, what)}`);
-    if (!ungraded.some(({ labs }) => labs.some(({ reason }) => isFullDisk(reason)))) return EXIT.fault;
+    if (!ungraded.some(({ labs }) => labs.some(({ reason = '' }) => isFullDisk(String(reason)))))
+      return EXIT.fault;
     io.err(localize(io, FULL_DISK));
     return EXIT.usage;
   }

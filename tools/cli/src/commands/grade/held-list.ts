@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { fullName, type Results } from '@lockstep/grader';
 import {
   describeHeld,
@@ -36,7 +36,7 @@ export function showHeld(
 function linesOf(io: Io, { reason, text, grades, advice, accept }: HeldGroup): string[] {
   const shown = text === undefined || ONE_BY_ONE.includes(reason) ? grades : grades.slice(0, SHOWN);
   const more = grades.length - shown.length;
-  const linesIn = (one: string): string[] => localize(io, one).split('\n');
+  const linesIn = (one: Text): string[] => localize(io, one).split('\n');
   return [
     ...(text === undefined ? [] : linesIn(text)),
     ...shown.flatMap(({ row, texts }) => [

@@ -1,10 +1,10 @@
-import type { Preview, SubmissionResult } from '@lockstep/grader';
+import { firstLine, type Preview, type SubmissionResult } from '@lockstep/grader';
 import { heldRows } from '@lockstep/grader/settle/held';
 import { lateLabel } from '@lockstep/grader/time/late';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { localize, type Io } from '../../terminal/io.ts';
 import { renderTable } from '../../terminal/table.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import { duration } from './duration.ts';
 
 /** Prints a dry run: one line per submission or absent student, then the estimated time. */
@@ -26,7 +26,7 @@ export function showPreview(
   io.out('');
   const of = (status: string): number => submissions.filter((row) => worst(row) === status).length;
   const late = submissions.filter((row) => row.late !== undefined || isMarkedLate(row)).length;
-  const [ready, missing, refused] = ['graded', 'missing', 'refused'].map(of);
+  const [ready, missing, refused] = [of('graded'), of('missing'), of('refused')];
   io.out(
     localize(
       io,
@@ -99,12 +99,12 @@ function stateOf(io: Io, row: SubmissionResult): string {
   return colors.red(`${localize(io, status)}${late}`);
 }
 
-function reasonsOf({ labs, holds = [] }: SubmissionResult): string[] {
+function reasonsOf({ labs, holds = [] }: SubmissionResult): Text[] {
   const reasons = labs.flatMap(({ lab, reason }) =>
-    reason === undefined ? [] : [labs.length === 1 ? reason : `${lab}: ${reason}`],
+    reason === undefined ? [] : [labs.length === 1 ? reason : msg`${lab}: ${firstLine(reason)}`],
   );
   const doubts = holds.flatMap(({ text, advice }) =>
-    labs.some(({ reason }) => reason === text) ? [] : [text, advice],
+    labs.some(({ reason }) => String(reason) === String(text)) ? [] : [text, advice],
   );
-  return [...reasons, ...doubts].map((reason) => reason.split('\n')[0] ?? '');
+  return [...reasons, ...doubts].map(firstLine);
 }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import {
   causeOf,
   findFailingRun,
@@ -67,7 +67,7 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   const { lab, test, isHidden } = chosen;
   const failure = await runOf(rows, chosen, paths, options);
   const { seed } = failure;
-  const shown = forStudent(failure, chosen, rows);
+  const shown = forStudent(io, failure, chosen, rows);
   const file = join(
     rows.folder.path,
     'answers',
@@ -79,11 +79,13 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   const command = needsFile
     ? `npx lockstep replay ${basename(file)} ${localOptions({ ...lab, below: {} })}`
     : gradedReplay(lab, test.id, seed, failure.traceHash);
-  const say = (text: string): void => io.out(visibleText(localize(io, text)));
-  io.out(visibleText(`${fullName(row)}, ${test.id}: ${localize(io, causeOf(chosen.failure))}`));
+  const say = (text: Text): void => io.out(visibleText(localize(io, text)));
+  io.out(
+    visibleText(`${fullName(row)}, ${test.id}: ${causeOf(chosen.failure, (text) => localize(io, text))}`),
+  );
   for (const one of lab.deductions ?? []) if (one.test === test.id) say(describeDeduction(one));
   const view = viewOfFailure(shown, isHidden ? [] : [{ name: 'Replay it', command }]);
-  writeWhole(pageOf(file), await renderRunPage(pageLanguageOptions(io).speech?.sayRun(view) ?? view), {
+  writeWhole(pageOf(file), await renderRunPage(pageLanguageOptions(io).localizer?.sayRun(view) ?? view), {
     isPrivate: true,
   });
   if (needsFile) writeWhole(file, toJson(shown), { isPrivate: true });
@@ -152,7 +154,7 @@ function choose(row: SubmissionResult, all: readonly Failed[], wanted: string | 
   const chosen = all.find(({ test }) => wanted === undefined || `/${test.id}`.endsWith(`/${wanted}`));
   if (chosen !== undefined) return chosen;
   throw new UsageError(
-    all.length === 0
+    all.length === 0 || wanted === undefined
       ? msg`${fullName(row)} has no failing run. Their page from "results export pages" explains their points.`
       : msg`${fullName(row)} has no failing run of ${wanted}. Choose one of:
           ${all.map(({ test }) => test.id).join(', ')}`,
@@ -189,7 +191,8 @@ async function runOf(
 }
 
 /** Removes the teacher's paths, and a hidden test's name, description and lines. */
-function forStudent(failure: Failure, { lab, test, isHidden }: Failed, { results }: Rows): Failure {
+function forStudent(io: Io, failure: Failure, { lab, test }: Failed, { results }: Rows): Failure {
+  const hidden = hiddenNames(results).get(test.id);
   const { stack: _, ...verdict } = failure.verdict;
   const layers = Object.entries(failure.layers).map(([id, layer]) => [
     id,
@@ -200,6 +203,9 @@ function forStudent(failure: Failure, { lab, test, isHidden }: Failed, { results
     source: { kind: 'folder', path: `work/${failure.lab}` },
     layers: Object.fromEntries(layers),
     suites: [],
-    ...(isHidden && { verdict, test: { ...failure.test, ...hiddenNames(results).get(test.id), about: '' } }),
+    ...(hidden && {
+      verdict,
+      test: { ...failure.test, id: hidden.id, title: localize(io, hidden.title), about: '' },
+    }),
   };
 }

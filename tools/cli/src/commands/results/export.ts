@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError } from '@lockstep/sentences';
 import {
   GradingError,
   EXPORT_FORMATS,
@@ -98,7 +98,7 @@ function remember(io: Io, folder: string, history: NonNullable<ExportedFile['his
   try {
     writeExportHistory(folder, history);
   } catch (error) {
-    const { message } = error as Error;
+    const message = textOfError(error);
     io.err(
       visibleText(
         localize(io, msg`Can't record this export, so later ones will leave its points alone: ${message}`),
@@ -139,7 +139,7 @@ function isFormat(name: string): name is ExportFormat {
 
 async function make(
   format: ExportFormat,
-  { from, student, speech, ...options }: ExportOptions & ReturnType<typeof pageLanguageOptions>,
+  { from, student, localizer, ...options }: ExportOptions & ReturnType<typeof pageLanguageOptions>,
 ): Promise<ExportedFile> {
   const isAsGraded = options.asGraded === true;
   const { folder, results, isExcerpt } = readRows(from, student, isAsGraded);
@@ -156,7 +156,7 @@ async function make(
       isExcerpt,
       ...(folder.results === undefined ? {} : { wholeClass: folder.results }),
       ...(lab === undefined ? {} : { labs: lab }),
-      ...(speech === undefined ? {} : { speech }),
+      ...(localizer === undefined ? {} : { localizer }),
       ...(roster === undefined
         ? {}
         : {
@@ -172,7 +172,7 @@ async function make(
     });
     return { ...exported, notes: [...exported.notes, ...unchecked] };
   } catch (error) {
-    if (error instanceof GradingError) throw new UsageError(error.message);
+    if (error instanceof GradingError) throw new UsageError(error.text);
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-import { renderAnswers, renderSheet, type Sheet } from '@lockstep/grader';
+import { renderAnswers, renderSheet, rowInEnglish, type Sheet } from '@lockstep/grader';
 import { REPORT, writeFailure } from '@lockstep/grader/publish/folder/failure-pages';
 import { writeWhole } from '@lockstep/files';
 import { safeFolderName, toJson } from '@lockstep/runs';
@@ -9,20 +9,20 @@ import type { pageLanguageOptions } from '../../grading/page-language-options.ts
 
 const PRIVATE = { isPrivate: true };
 
-type Speech = ReturnType<typeof pageLanguageOptions>['speech'];
+type Localizer = ReturnType<typeof pageLanguageOptions>['localizer'];
 
 /** The folder of an oral check. Wherever a command stops, the teacher's copy has the answers to every sheet. */
 export class OralFolder {
   readonly sheets: string;
   readonly report: string;
   readonly #path: string;
-  readonly #speech: Speech;
+  readonly #localizer: Localizer;
   /** The answers, by the name of their file. */
   readonly #stored = new Map<string, Sheet>();
 
-  constructor(path: string, speech: Speech) {
+  constructor(path: string, localizer: Localizer) {
     this.#path = path;
-    this.#speech = speech;
+    this.#localizer = localizer;
     this.sheets = join(path, 'sheets');
     this.report = join(path, REPORT);
     const answers = join(path, 'answers');
@@ -39,9 +39,12 @@ export class OralFolder {
   /** Replaces a student's sheet, its answers, and their failures by path. */
   async replace({ row, questions }: Sheet, failures: ReadonlyMap<string, Failure>): Promise<void> {
     const name = safeFolderName(row.name);
-    const [page, sheet] = [join(this.sheets, `${name}.html`), { row: { ...row, labs: [] }, questions }];
+    const [page, sheet] = [
+      join(this.sheets, `${name}.html`),
+      { row: rowInEnglish({ ...row, labs: [] }), questions },
+    ];
     rmSync(page, { force: true });
-    for (const [path, failure] of failures) await writeFailure(this.#path, path, failure, this.#speech);
+    for (const [path, failure] of failures) await writeFailure(this.#path, path, failure, this.#localizer);
     writeWhole(join(this.#path, 'answers', `${name}.json`), toJson(sheet), PRIVATE);
     this.#stored.set(`${name}.json`, sheet);
     const all = [...this.#stored.keys()].sort().flatMap((key) => this.#stored.get(key) ?? []);
@@ -49,10 +52,10 @@ export class OralFolder {
       this.report,
       renderAnswers(
         all.filter((one) => one.questions.length > 0),
-        this.#speech,
+        this.#localizer,
       ),
       PRIVATE,
     );
-    if (questions.length > 0) writeWhole(page, renderSheet(sheet, this.#speech), PRIVATE);
+    if (questions.length > 0) writeWhole(page, renderSheet(sheet, this.#localizer), PRIVATE);
   }
 }

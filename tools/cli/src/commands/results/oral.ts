@@ -1,4 +1,4 @@
-import { fullName, fullNameIn, type LabResult, type Question } from '@lockstep/grader';
+import { firstLine, fullName, fullNameIn, type LabResult, type Question } from '@lockstep/grader';
 import { pageOf } from '@lockstep/grader/publish/folder/failure-pages';
 import { engine, ReferenceCache, safeFolderName, testsOf } from '@lockstep/runs';
 import { describeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
@@ -10,7 +10,7 @@ import { interruptible } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { shortPath } from '../../terminal/shell.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, textOfError, type Text } from '@lockstep/sentences';
 import { keepEarlierReport } from './migrations/oral-report.ts';
 import { OralFolder } from './oral-folder.ts';
 import { findQuestions, type Work } from './questions.ts';
@@ -27,7 +27,7 @@ export interface OralOptions {
 
 interface Task extends Rows {
   readonly io: Io;
-  readonly shelf: ReferenceCache;
+  readonly references: ReferenceCache;
   readonly runs: number;
   readonly signal: AbortSignal;
 }
@@ -37,14 +37,14 @@ export function oral(io: Io, { from, student, runs, jobs = defaultJobs() }: Oral
   const rows = readRows(from, student);
   const { submissions } = rows.results;
   const aside = keepEarlierReport(join(rows.folder.path, 'oral'));
-  const folder = new OralFolder(join(rows.folder.path, 'oral'), pageLanguageOptions(io).speech);
+  const folder = new OralFolder(join(rows.folder.path, 'oral'), pageLanguageOptions(io).localizer);
   if (aside !== undefined)
     io.out(localize(io, msg`The answers to the earlier sheets are now in ${shortPath(aside)}.`));
   return interruptible(async (signal) => {
     const task = {
       ...rows,
       io,
-      shelf: new ReferenceCache(engine, await usableLabs()),
+      references: new ReferenceCache(engine, await usableLabs()),
       runs,
       signal,
     };
@@ -97,20 +97,16 @@ interface Asked {
 async function questionsOn(task: Task, name: string, result: LabResult): Promise<Asked[] | undefined> {
   const { io, runs: budget, signal } = task;
   const who = fullNameIn(task.results.submissions, name);
-  const say = (text: string): void => io.out(visibleText(`${who}, ${result.lab}: ${localize(io, text)}`));
+  const say = (text: Text): void => io.out(visibleText(`${who}, ${result.lab}: ${localize(io, text)}`));
   try {
     const work = await workOf(task, name, result);
-    if (typeof work === 'string') {
-      say(work);
-      return work === NO_CODE ? undefined : [];
+    if ('problem' in work) {
+      say(work.problem);
+      return work.isError ? undefined : [];
     }
     const { findings, runs } = await findQuestions(work, budget, signal);
     if (signal.aborted) return undefined;
-    say(
-      findings.length > 0
-        ? `${pluralize(findings.length, 'question')} from ${pluralize(runs, 'run')}`
-        : msg`no questions, because ${pluralize(runs, 'run')} found no line that matters only under a fault`,
-    );
+    say(describeFindings(findings.length, runs));
     return findings.map(({ removal: { file, line: from, lastLine: to }, failure, passed, tried }, i) => {
       const path = `failures/${safeFolderName(name)}/${result.lab}-${i + 1}.json`;
       const text = codeWithoutComments(work.files.get(file) ?? '');
@@ -119,25 +115,42 @@ async function questionsOn(task: Task, name: string, result: LabResult): Promise
       return { question: { lab: result.lab, file, text, from, to, ...answer, evidence }, failure, path };
     });
   } catch (error) {
-    if (!signal.aborted)
-      say(msg`no questions, because of an error: ${(error as Error).message.split('\n')[0]}`);
+    if (!signal.aborted) say(msg`no questions, because of an error: ${firstLine(textOfError(error))}`);
     return undefined;
   }
 }
 
-const NO_CODE = "no questions, because the results don't have the code. Grade the class again";
+function describeFindings(questions: number, runs: number): Text {
+  const made = pluralize(runs, 'run');
+  if (questions === 0)
+    return msg`no questions, because ${made} found no line that matters only under a fault`;
+  return questions === 1 ? msg`1 question from ${made}` : msg`${questions} questions from ${made}`;
+}
+
+interface NoQuestions {
+  readonly problem: string;
+  readonly isError?: true;
+}
 
 /** Returns a student's work, or the reason why there are no questions about it. */
-async function workOf({ folder, shelf }: Task, name: string, result: LabResult): Promise<Work | string> {
-  if (result.dialect !== undefined) return 'no questions, because they need TypeScript';
-  const lab = shelf.lab(result.lab);
+async function workOf(
+  { folder, references }: Task,
+  name: string,
+  result: LabResult,
+): Promise<Work | NoQuestions> {
+  if (result.dialect !== undefined) return { problem: 'no questions, because they need TypeScript' };
+  const lab = references.lab(result.lab);
   const passed = new Set(result.tests.flatMap(({ id, status }) => (status === 'pass' ? id : [])));
   const tests = testsOf(lab).filter(({ id }) => passed.has(id));
-  if (tests.length === 0) return 'no questions, because no public test passed';
+  if (tests.length === 0) return { problem: 'no questions, because no public test passed' };
   const files = folder.code.read(name, lab.id, result.hash ?? '');
-  if (files === undefined) return NO_CODE;
+  if (files === undefined)
+    return {
+      problem: "no questions, because the results don't have the code. Grade the class again",
+      isError: true,
+    };
   const others = testsOf(lab).filter((test) => !result.tests.some(({ id }) => id === test.id));
-  return { name, lab, files, tests, others, layers: await shelf.layersOf(lab) };
+  return { name, lab, files, tests, others, layers: await references.layersOf(lab) };
 }
 
 /** The first sentence of the failure's report. */

@@ -2,6 +2,7 @@
  * A line that every run needs can be explained from the line alone. So a question is about a line that most tests
  * pass without, and that matters only under some fault.
  */
+import { MessageError } from '@lockstep/sentences';
 import { solutionSources } from '@lockstep/mutants';
 import {
   engine,
@@ -278,7 +279,7 @@ class Search {
       name,
       changed,
     );
-    if (!built.ok && removal === undefined) throw new Error(built.message);
+    if (!built.ok && removal === undefined) throw new MessageError(built.message);
     const source = { kind: 'folder', path: name } as const;
     this.#built.set(
       removal,

@@ -69,7 +69,7 @@ function rowsOfOne(all: readonly SubmissionResult[], student: string): Submissio
   if (fitting.length === 0) {
     const everybody = all.map(({ students = [] }) => ({ students }));
     throw new UsageError(
-      `There is no student "${student}" in the results.${suggestStudents(student, everybody)}`,
+      msg`There is no student "${student}" in the results.${suggestStudents(student, everybody)}`,
     );
   }
   // One student's id may be another's alias.

@@ -1,5 +1,5 @@
 /* Decides whether one cell of a gradebook gets a settled grade, and words the reasons why it doesn't. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
 import { evidenceInList } from '../../reconcile/evidence.ts';
 import { digest } from '../../formats/digest.ts';
@@ -134,7 +134,7 @@ const TO_DOWNLOAD =
 
 /** What the teacher reads about a refusal. */
 interface Wording {
-  readonly reason: (students: string) => string;
+  readonly reason: (students: string) => Text;
   readonly advice?: string;
 }
 
@@ -207,7 +207,7 @@ export interface SkippedStudent {
 }
 
 /** `--overwrite all` would also replace what people have typed for other students, so we spell out the ids. */
-function adviceOn(refusal: Refusal, students: readonly SkippedStudent[]): string | undefined {
+function adviceOn(refusal: Refusal, students: readonly SkippedStudent[]): Text | undefined {
   if (refusal !== 'unclear') return LEFT_ALONE[refusal].advice;
   const words = students.map(({ id }) => (/^[\w.-]+$/.test(id) ? id : `"${id}"`));
   const flags = words.map((word) => `--overwrite ${word}`).join(' ');
@@ -215,7 +215,7 @@ function adviceOn(refusal: Refusal, students: readonly SkippedStudent[]): string
 }
 
 /** Names the students who are left out. Each piece of advice follows the reasons that it's for. */
-export function notesOnRefusals(left: ReadonlyMap<Refusal, readonly SkippedStudent[]>): string[] {
+export function notesOnRefusals(left: ReadonlyMap<Refusal, readonly SkippedStudent[]>): Text[] {
   const byAdvice = Map.groupBy(left, ([refusal, students]) => adviceOn(refusal, students));
   return [...byAdvice].flatMap(([advice, refusals]) => [
     ...refusals.map(([refusal, students]) =>

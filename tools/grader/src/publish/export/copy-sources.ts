@@ -83,7 +83,8 @@ export async function copySources(
       const time = ms === undefined ? handedInAt : new Date(ms).toISOString();
       if (copy(name, await filesOf(engine, lab, handin), who, time)) written.add(name);
     }
-    for (const { name, title, files } of baselines?.get(lab.id)?.known ?? []) copy(name, files, title);
+    for (const { name, title, files } of baselines?.get(lab.id)?.known ?? [])
+      copy(name, files, String(title));
   }
   for (const id of new Set([...labs.map((lab) => lab.id), ...lines.map(([group = '']) => group)])) {
     const own = lines.filter(([lab]) => lab === id).map(([, ...cells]) => cells);

@@ -55,7 +55,7 @@ interface CtrfTest {
 function testOf(row: SubmissionResult, test: ReportedTest): CtrfTest {
   const message = explain(row, test);
   return {
-    name: `${test.id}: ${test.title}`,
+    name: `${test.id}: ${String(test.title)}`,
     status: outcomeOf(test, row),
     duration: 0,
     suite: [row.name, test.lab, `part ${test.part}`],

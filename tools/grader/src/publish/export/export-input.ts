@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import type { PageLocalizer } from '../report/language.ts';
 import type { Results, Times } from '../../formats/results.ts';
 import type { RosterColumns } from '../../formats/schema.ts';
@@ -31,8 +32,8 @@ export interface ExportInput {
   readonly history?: ExportHistory;
   /** The students whose points are replaced even if we didn't write them, or `['all']`. */
   readonly overwrite?: readonly string[];
-  /** The language of the students' pages, and of the notes that quote a hold. The default is English. */
-  readonly speech?: PageLocalizer;
+  /** The language of the students' pages. The default is English. */
+  readonly localizer?: PageLocalizer;
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
@@ -48,7 +49,7 @@ export interface GradebookChange {
 /** An exported file, with notes for the teacher. */
 export interface ExportedFile {
   readonly content: string | Uint8Array;
-  readonly notes: readonly string[];
+  readonly notes: readonly Text[];
   /** For a platform's gradebook, the old and new points of each student, in the gradebook's order. */
   readonly changes?: readonly GradebookChange[];
   /** For a platform's gradebook, the history with this export. */

@@ -5,7 +5,7 @@
  * its row, because an empty cell would erase the points. All other cells stay unchanged, unless a spreadsheet would
  * run them as formulas.
  */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
 import { hasName, personFinder, type KnownPerson } from '../../read/lists/find-people.ts';
 import { findInRoster } from '../../read/lists/roster.ts';
@@ -44,7 +44,7 @@ export interface FilledColumn {
   /** The rows of the students whose points change. */
   readonly rows: readonly TableRow[];
   readonly changes: readonly GradebookChange[];
-  readonly notes: readonly string[];
+  readonly notes: readonly Text[];
   readonly history: ExportHistory;
   /** See {@link ColumnHistory.arrivals}. */
   readonly arrivals: ReadonlyMap<string, number>;
@@ -102,7 +102,7 @@ export function fillColumn(input: ExportInput, book: Gradebook, column: Target):
     ...notesOnScale([...byEntry.values()], target),
     ...notesOnUnmatched(book, unknown, without),
     ...notesOnRefusals(left),
-    ...notesOnHeld(results, input.speech),
+    ...notesOnHeld(results),
     ...notesOnStanding(doubted, history),
   );
   const rows = book.table.rows.flatMap((row, i): TableRow[] => {
@@ -164,7 +164,7 @@ function hasNoMaximum({ file }: Gradebook, { header }: Target, { possible }: Sub
 }
 
 /** Leaving a student out doesn't take back the points that we gave them before the doubt arose. */
-function notesOnStanding(doubted: readonly RosterEntry[], history: ColumnHistory): string[] {
+function notesOnStanding(doubted: readonly RosterEntry[], history: ColumnHistory): Text[] {
   const students = doubted.flatMap(({ id, name = id }) => {
     const points = history.standing(id);
     return points === undefined ? [] : `${name} (${id}: ${points})`;
@@ -175,12 +175,12 @@ function notesOnStanding(doubted: readonly RosterEntry[], history: ColumnHistory
   ];
 }
 
-function notesOnScale(rows: readonly SubmissionResult[], { possible: there }: Target): string[] {
+function notesOnScale(rows: readonly SubmissionResult[], { possible: there }: Target): Text[] {
   if (there === 0) return [];
   const maxima = new Set(rows.flatMap(({ status, possible }) => (status === 'graded' ? possible : [])));
   return [...maxima]
     .filter((here) => here > 0 && here !== there)
-    .map((here) => `Points are converted: ${here} points in Lockstep are ${there} in the gradebook.`);
+    .map((here) => msg`Points are converted: ${here} points in Lockstep are ${there} in the gradebook.`);
 }
 
 /** Returns a test for the cells that `--overwrite` names. */
@@ -202,7 +202,7 @@ function overwrittenIn(
 }
 
 /** The results that belong in this column: those of one lab, or the total. */
-function resultsFor({ results, labs }: ExportInput, column: Column): { results: Results; notes: string[] } {
+function resultsFor({ results, labs }: ExportInput, column: Column): { results: Results; notes: Text[] } {
   if (labs !== undefined || results.labs.length === 1) return { results, notes: [] };
   const lab = labOfColumn(results, column);
   if (lab !== undefined)
@@ -246,11 +246,11 @@ function notesOnUnmatched(
   { file, roster }: Gradebook,
   unknown: readonly Person[],
   without: readonly Person[],
-): string[] {
+): Text[] {
   const hasNamesake = (person: Person): boolean => roster.some((entry) => hasName(entry, person));
   const unlisted = unknown.filter((person) => !hasNamesake(person)).map(({ id, name = id }) => name);
   const namesakes = unknown.filter(hasNamesake).map(({ id, name = id }) => `${name} (${id})`);
-  const notes: string[] = [];
+  const notes: Text[] = [];
   if (unlisted.length > 0)
     notes.push(msg`These students aren't in ${file}, so they get no points there: ${unlisted.join(', ')}.`);
   if (namesakes.length > 0)

@@ -1,13 +1,14 @@
 /* Every export may reach a student, so each starts from results without the teacher's secrets. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { isSearch } from '../../settings/search-plan.ts';
 import type { LabResult, Results, SubmissionResult } from '../../formats/results.ts';
+import { fromStoredResults, toStoredResults } from '../../formats/phrases.ts';
 import { hasScore } from '../../score/has-score.ts';
 
 /** What students see of a hidden test. Its own id and title describe its scenario. */
 export interface HiddenName {
   readonly id: string;
-  readonly title: string;
+  readonly title: Text;
 }
 
 /** Numbers the hidden tests of each lab, and returns the new names by the tests' ids. */
@@ -30,17 +31,20 @@ export function forStudents(results: Results): Results {
     ...withoutDoubts(row),
     ...(members && { members: members.map(withoutDoubts) }),
   }));
+  const { phrases = [], ...stored } = toStoredResults({
+    ...results,
+    labs: results.labs.map(withPublicDrops),
+    submissions,
+  });
   // Deductions, ceilings, races and advice name tests too, so replace the ids wherever they are.
-  return JSON.parse(
-    JSON.stringify({ ...results, labs: results.labs.map(withPublicDrops), submissions }),
-    (key, value: unknown) => {
-      if (typeof value === 'string') return names.get(value)?.id ?? value;
-      if (key === 'override') return { ...(value as object), reason: '' };
-      const { id, hidden } = Object(value) as { id?: string; hidden?: true };
-      const name = hidden && names.values().find((one) => one.id === id);
-      return name ? { ...(value as object), title: name.title, about: '' } : value;
-    },
-  ) as Results;
+  const renamed = JSON.parse(JSON.stringify(stored), (key, value: unknown) => {
+    if (typeof value === 'string') return names.get(value)?.id ?? value;
+    if (key === 'override') return { ...(value as object), reason: '' };
+    const { id, hidden } = Object(value) as { id?: string; hidden?: true };
+    const name = hidden && names.values().find((one) => one.id === id);
+    return name ? { ...(value as object), title: String(name.title), about: '' } : value;
+  }) as Results;
+  return fromStoredResults({ ...renamed, phrases });
 }
 
 /** Results don't list a dropped test, so only the catalogue shows that students have it. */

@@ -55,7 +55,7 @@ export function exportResults(format: ExportFormat, input: ExportInput): Exporte
   const notes = [
     ...exported.notes,
     // The gradebook formats write their own notes about held grades, because they may export only one lab.
-    ...(exported.changes === undefined ? notesOnHeld(results, input.speech) : []),
+    ...(exported.changes === undefined ? notesOnHeld(results) : []),
     ...(above.length === 0
       ? []
       : [msg`An override gives these students more than the maximum: ${above.map(fullName).join(', ')}.`]),

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { parseRoster, type Roster } from '../../read/lists/roster.ts';
@@ -117,7 +117,7 @@ export class Gradebook {
     if (only === undefined) throw columnMissing(msg`${this.file} has no assignment column.`, []);
     if (others.length > 0)
       throw new GradingError(
-        `Choose the column for the points with --column. ${this.file} has several: ${possible.join(', ')}.`,
+        msg`Choose the column for the points with --column. ${this.file} has several: ${possible.join(', ')}.`,
       );
     if (hasOnlyNames(shortTitle(only), results)) return only;
     const all = results.labs.map((lab) => lab.id).join(', ');
@@ -135,7 +135,7 @@ export class Gradebook {
 }
 
 /** The gradebook is often older than the assignment. Choosing another column would then overwrite other points. */
-function columnMissing(problem: string, others: readonly string[]): GradingError {
+function columnMissing(problem: Text, others: readonly string[]): GradingError {
   const choice =
     others.length === 0
       ? ''

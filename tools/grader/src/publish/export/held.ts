@@ -1,11 +1,10 @@
 /* No export states a held grade. These functions find such grades, and name them for the teacher. */
-import { msg } from '@lockstep/sentences';
+import { joinTexts, msg, type Text } from '@lockstep/sentences';
 import { fullName } from '../../formats/row-names.ts';
 import type { Hold } from '../../formats/holds.ts';
 import type { Results, SubmissionResult } from '../../formats/results.ts';
 import { groupHeld } from '../../settle/held.ts';
 import { doubtsOnPending } from '../../settle/manual-points.ts';
-import type { PageLocalizer } from '../report/language.ts';
 
 const TO_GIVE_ZERO = 'To give them 0, add this line under `accept` in grading.yaml, and grade again:';
 
@@ -33,28 +32,22 @@ export function holdsOn({ holds = [] }: SubmissionResult, labs: readonly string[
 }
 
 /** Tells the teacher why one number can't stand for this row. Returns `undefined` if it can. */
-export function whyNoScore(row: SubmissionResult, speech: PageLocalizer | undefined): string | undefined {
+export function whyNoScore(row: SubmissionResult): Text | undefined {
   const members = row.members ?? [];
   const [doubt] = [row, ...members].flatMap(({ holds = [] }) => holds);
-  if (isHeld(row))
-    return joinSaid([msg`${fullName(row)} has no score to export.`, doubt?.text ?? ''], speech);
+  if (isHeld(row)) return joinTexts([msg`${fullName(row)} has no score to export.`, doubt?.text ?? ''], ' ');
   if (members.every(({ points }) => points === row.points)) return undefined;
   return msg`The members of ${fullName(row)} have their own points. Choose one of them with --student.`;
 }
 
 /** Names the students whose grades are held, with one line for each reason. */
-export function notesOnHeld({ submissions }: Results, speech: PageLocalizer | undefined): string[] {
+export function notesOnHeld({ submissions }: Results): Text[] {
   return groupHeld(submissions).map(({ reason: id, title, text, advice, grades, accept }) => {
     const students = grades.map(({ row }) => fullName(row)).join(', ');
     // The title of missing work has the number of students, and its line is the step.
     const line = id === 'missing' ? accept : undefined;
-    const reason = (line === undefined ? text : undefined) ?? `${speech?.say(title) ?? title}.`;
+    const reason = (line === undefined ? text : undefined) ?? msg`${title}.`;
     const step = line === undefined ? [] : [TO_GIVE_ZERO, line];
-    return joinSaid([msg`Held, and left out: ${students}.`, reason, advice, ...step], speech);
+    return joinTexts([msg`Held, and left out: ${students}.`, reason, advice, ...step], ' ');
   });
-}
-
-/** Translates each sentence before joining them, because no translation fits the whole. */
-function joinSaid(sentences: readonly string[], speech: PageLocalizer | undefined): string {
-  return sentences.map((sentence) => speech?.say(sentence) ?? sentence).join(' ');
 }

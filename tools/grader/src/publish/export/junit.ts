@@ -14,7 +14,7 @@ export function toJUnit({ results }: ExportInput): string {
 }
 
 function caseOf(row: SubmissionResult, test: ReportedTest): JUnitCase {
-  const attributes = { classname: test.id, name: test.title };
+  const attributes = { classname: test.id, name: String(test.title) };
   const outcome = outcomeOf(test, row);
   if (outcome === 'passed') return { attributes };
   const text = explain(row, test);

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import {
   ADVICE_TITLE,
   AWARDED,
@@ -23,6 +23,7 @@ import type {
   TestResult,
 } from '../../formats/results.ts';
 import { isHeld, whyNoScore } from './held.ts';
+import { hiddenNames } from './for-students.ts';
 import { hasNotRun, NOT_RUN } from '../report/cause.ts';
 
 /**
@@ -31,7 +32,7 @@ import { hasNotRun, NOT_RUN } from '../report/cause.ts';
  * @throws {@link GradingError} unless there is exactly one row, or if the teacher chose a row that has no score.
  */
 export function onlyRow(
-  { results: { submissions }, isExcerpt, speech }: ExportInput,
+  { results: { submissions }, isExcerpt }: ExportInput,
   format: string,
 ): SubmissionResult {
   const [only, ...others] = submissions;
@@ -43,7 +44,7 @@ export function onlyRow(
   }
   const [member, ...mates] = only.members ?? [];
   const row = member !== undefined && mates.length === 0 ? member : only;
-  const refusal = isExcerpt === true ? whyNoScore(row, speech) : undefined;
+  const refusal = isExcerpt === true ? whyNoScore(row) : undefined;
   if (refusal !== undefined) throw new GradingError(refusal);
   return row;
 }
@@ -54,9 +55,11 @@ export interface ReportedTest {
   readonly assignment?: string | undefined;
   readonly id: string;
   readonly part: string;
-  readonly title: string;
+  readonly title: Text;
   readonly about: string;
   readonly isHidden: boolean;
+  /** True if everyone gets the test's points. */
+  readonly isAwarded: boolean;
   readonly points: number;
   readonly possible: number;
   /** Absent if the lab couldn't be graded. */
@@ -65,6 +68,7 @@ export interface ReportedTest {
 
 /** Lists all tests of the grading in order. Tests of labs that didn't run are included, so the points add up. */
 export function reportedTests(results: Results, row: SubmissionResult): readonly ReportedTest[] {
+  const names = hiddenNames(results);
   return results.labs.flatMap((lab) => {
     const own = row.labs.find((one) => one.lab === lab.id);
     const tests = own?.ownTests ?? lab.tests;
@@ -76,9 +80,10 @@ export function reportedTests(results: Results, row: SubmissionResult): readonly
         assignment: results.assignment,
         id: test.id,
         part: test.part,
-        title: test.title,
+        title: names.get(test.id)?.title ?? test.title,
         about: test.about,
         isHidden: test.hidden === true,
+        isAwarded: test.awarded === true,
         points: result?.points ?? 0,
         possible: result?.possible ?? test.points,
         ...(result === undefined ? {} : { result }),
@@ -113,22 +118,34 @@ export function remarksOn({
  * Explains why a test lost points, or returns an empty string. Students may see this text. For a hidden test it names
  * only the property and the time, unless the teacher shows hidden failures.
  */
-export function explain(row: SubmissionResult, { lab, result, isHidden }: ReportedTest): string {
-  const own = row.labs.find((one) => one.lab === lab);
-  if (isHeld(row)) return 'Not graded.';
-  if (result === undefined) return own?.reason ?? '';
-  const cause =
-    isHidden && result.failure?.seed === undefined && !hasNotRun(result)
-      ? explainHidden(result)
-      : explainShown(result);
-  const deduction = own?.deductions?.find(({ test }) => test === result.id);
-  const why = deduction === undefined ? cause : `${cause}\n${say(describeDeduction(deduction))}`;
-  if (own?.ceiling?.test !== result.id) return why;
-  const { property, percent } = own.ceiling;
-  return `${why}\nThe safety violation in this test (${property}) caps the lab at ${percent} % of its points.`;
+export function explain(row: SubmissionResult, test: ReportedTest): string {
+  return explanationOf(row, test).map(say).join('\n');
 }
 
-function byTeacher(override: TestResult['override']): string[] {
+/** Returns the parts of {@link explain}'s text. A stack is one part. */
+export function explanationOf(
+  row: SubmissionResult,
+  { lab, result, isHidden, isAwarded }: ReportedTest,
+): Text[] {
+  const { reason = '', deductions = [], ceiling } = row.labs.find((one) => one.lab === lab) ?? {};
+  if (isHeld(row)) return ['Not graded.'];
+  if (result === undefined) return [reason];
+  const award = isAwarded && (result.status !== 'pass' || result.runs === 0) ? [AWARDED] : [];
+  const isSecret = isHidden && result.failure?.seed === undefined;
+  const lines = byTeacher(result.override);
+  if (hasNotRun(result)) lines.push(NOT_RUN, ...award);
+  else lines.push(...(isSecret ? [...award, ...explainHidden(result)] : explainShown(result)));
+  const deduction = deductions.find(({ test }) => test === result.id);
+  if (deduction !== undefined) lines.push(describeDeduction(deduction));
+  if (ceiling?.test !== result.id) return lines;
+  const { property, percent } = ceiling;
+  return [
+    ...lines,
+    msg`The safety violation in this test (${property}) caps the lab at ${percent} % of its points.`,
+  ];
+}
+
+function byTeacher(override: TestResult['override']): Text[] {
   if (override === undefined) return [];
   const { note } = override;
   return [
@@ -136,12 +153,9 @@ function byTeacher(override: TestResult['override']): string[] {
   ];
 }
 
-function explainShown(result: TestResult): string {
-  const { failure, note, override, passed, runs, skipped } = result;
-  if (hasNotRun(result))
-    return [...byTeacher(override), NOT_RUN, ...(note === AWARDED ? [note] : [])].join('\n');
-  const lines = [
-    ...byTeacher(override),
+function explainShown(result: TestResult): Text[] {
+  const { failure, note, passed, runs, skipped } = result;
+  return [
     ...(failure === undefined ? [] : reportLines(failure)),
     ...(failure === undefined || isSearch(result.id)
       ? []
@@ -149,7 +163,6 @@ function explainShown(result: TestResult): string {
     ...(failure?.stack === undefined ? [] : [failure.stack]),
     ...(note === undefined ? [] : [note]),
   ];
-  return lines.join('\n');
 }
 
 function reportLines(verdict: NonNullable<TestResult['failure']>): string[] {
@@ -158,12 +171,10 @@ function reportLines(verdict: NonNullable<TestResult['failure']>): string[] {
   return [`${name}: ${summary}`, ...evidence, ...(rule === undefined ? [] : [rule])];
 }
 
-function explainHidden({ failure, note, override, passed, runs, skipped }: TestResult): string {
-  const byHand = byTeacher(override);
-  if (note === AWARDED) byHand.push(note);
-  if (failure === undefined) return byHand.join('\n');
-  const when = failure.atMs === undefined ? '' : `, at ${formatMs(failure.atMs)}`;
-  return [...byHand, `${headline(failure)}${when}`, msg`${passed} of ${runs + skipped} seeds passed.`].join(
-    '\n',
-  );
+function explainHidden({ failure, passed, runs, skipped }: TestResult): Text[] {
+  if (failure === undefined) return [];
+  return [
+    failure.atMs === undefined ? headline(failure) : msg`${headline(failure)}, at ${formatMs(failure.atMs)}`,
+    msg`${passed} of ${runs + skipped} seeds passed.`,
+  ];
 }

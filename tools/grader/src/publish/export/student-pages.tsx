@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { joinTexts, msg, type Text } from '@lockstep/sentences';
 import { safeFolderName } from '@lockstep/runs';
 import { visibleLines, visibleText } from '@lockstep/test-harness/trace';
 import { strToU8, zipSync } from 'fflate/browser';
@@ -25,7 +25,7 @@ import type { ExportedFile, ExportInput } from './export-input.ts';
 import { isHeld, notesOnHeld } from './held.ts';
 import { isFromMoodle, moodleNameOf } from '../../platforms/moodle/export-pages.ts';
 import { summaryOf } from './summary.ts';
-import { explain, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';
+import { explain, explanationOf, remarksOn, reportedTests, type ReportedTest } from './one-row.ts';
 import { describeRemedies } from '../../score/remedies.ts';
 import { localCommand, OTHER_SEEDS } from './local-commands.ts';
 
@@ -33,15 +33,22 @@ import { localCommand, OTHER_SEEDS } from './local-commands.ts';
  * Makes a zip with a page for each student, named so that the platform can match it. Canvas imports the zip as
  * comments, Moodle as feedback files. A held grade gets no page.
  */
-export function toStudentPages({ results, times, speech, wholeClass = results }: ExportInput): ExportedFile {
+export function toStudentPages({
+  results,
+  times,
+  localizer,
+  wholeClass = results,
+}: ExportInput): ExportedFile {
   const files = new Map<string, Uint8Array>();
   const byHand: string[] = [];
   const isForMoodle = isFromMoodle(wholeClass);
   for (const row of results.submissions.filter((one) => !isHeld(one))) {
-    const html = renderStudentPage(results, row, speech, times);
+    const html = renderStudentPage(results, row, localizer, times);
     const upload = canvasUpload(row);
     const lines =
-      upload === undefined ? [] : renderInLanguage(speech, () => renderText(results, row, times)).split('\n');
+      upload === undefined
+        ? []
+        : renderInLanguage(localizer, () => renderText(results, row, times)).split('\n');
     const feedback = upload === undefined ? undefined : feedbackAs(upload, { html, lines });
     const name = isForMoodle
       ? moodleNameOf(row, wholeClass)
@@ -58,9 +65,9 @@ export function toStudentPages({ results, times, speech, wholeClass = results }:
   const members = results.submissions.flatMap((row) => row.members ?? []).filter((one) => !isHeld(one));
   const ids = members.map(({ name, students }) => students?.[0]?.id ?? name);
   for (const [i, member] of members.entries())
-    files.set(byHandPage(`member-${ids[i]}`), strToU8(renderStudentPage(results, member, speech, times)));
+    files.set(byHandPage(`member-${ids[i]}`), strToU8(renderStudentPage(results, member, localizer, times)));
   if (files.size === 0)
-    throw new GradingError(['There is no page to write.', ...notesOnHeld(results, speech)].join('\n'));
+    throw new GradingError(joinTexts(['There is no page to write.', ...notesOnHeld(results)], '\n'));
   const ofMembers = msg`These group members have their own points, and a page in by-hand: ${ids.join(', ')}.`;
   const note = isForMoodle
     ? msg`Moodle can't match a page to ${byHand.join(', ')}. Their pages are in the folder by-hand. Add them as
@@ -100,7 +107,7 @@ function renderText(results: Results, row: SubmissionResult, times: Times | unde
     const home = localCommand(row, test);
     const details = [
       test.result.status === 'pass' ? '' : test.id,
-      ...explain(row, test).split('\n').map(say),
+      ...explain(row, test).split('\n'),
       ...(home === undefined ? [] : [`${say(home.purpose)}: ${home.command}`]),
     ];
     return [
@@ -111,7 +118,7 @@ function renderText(results: Results, row: SubmissionResult, times: Times | unde
   const title = titlesOf(results);
   return [
     title,
-    ...summaryOf(row).split('\n').map(say),
+    ...summaryOf(row).split('\n'),
     ...factsOf(results, row, times).map(say),
     '',
     ...tests,
@@ -122,7 +129,7 @@ function renderText(results: Results, row: SubmissionResult, times: Times | unde
 }
 
 /** Says what was graded, and how. After a correction, only `times` has the right file. */
-function factsOf(results: Results, row: SubmissionResult, times: Times | undefined): string[] {
+function factsOf(results: Results, row: SubmissionResult, times: Times | undefined): Text[] {
   const place = times?.submissions.find(({ name }) => name === row.name)?.place;
   const tests = row.labs.flatMap((lab) => lab.tests);
   const upload = place?.split(/[\\/]/).at(-1) ?? row.exportName ?? (tests.length > 0 ? row.name : undefined);
@@ -142,10 +149,10 @@ function factsOf(results: Results, row: SubmissionResult, times: Times | undefin
 export function renderStudentPage(
   results: Results,
   row: SubmissionResult,
-  speech?: PageLocalizer,
+  localizer?: PageLocalizer,
   times?: Times,
 ): string {
-  return renderInLanguage(speech, () => {
+  return renderInLanguage(localizer, () => {
     const title = titlesOf(results);
     return renderDocument(title, <StudentPage results={results} row={row} title={title} times={times} />);
   });
@@ -171,7 +178,7 @@ function StudentPage({ results, row, title, times }: Props): VNode {
       <p class="soft">{visibleText(who)}</p>
       {summaryOf(row)
         .split('\n')
-        .map((line, i) => (i === 0 ? <h2>{say(line)}</h2> : <p>{visibleText(say(line))}</p>))}
+        .map((line, i) => (i === 0 ? <h2>{line}</h2> : <p>{visibleText(line)}</p>))}
       {factsOf(results, row, times).map((line) => (
         <p class="soft">{visibleText(say(line))}</p>
       ))}
@@ -205,10 +212,14 @@ function classOf({ result, points }: ReportedTest): string {
 
 function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: ReportedTest }): VNode {
   const home = localCommand(row, test);
-  const text = explain(row, test);
+  const parts = explanationOf(row, test);
   const stack = test.result?.failure?.stack ?? '';
-  // `explain` decides whether the student may see the stack.
-  const hasStack = stack !== '' && text.includes(`\n${stack}`);
+  // The explanation decides whether the student may see the stack.
+  const hasStack = stack !== '' && parts.includes(stack);
+  const text = parts
+    .filter((part) => part !== stack)
+    .map(say)
+    .join('\n');
   return (
     <div class={test.result !== undefined && hasNotRun(test.result) ? 'failure odd' : 'failure'}>
       <h4>
@@ -216,8 +227,8 @@ function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: 
         <span class="tag">{say(describeCost(test))}</span>
       </h4>
       {!test.isHidden && <p class="soft">{say(test.about)}</p>}
-      {(hasStack ? text.replace(`\n${stack}`, '') : text).split('\n').map((line) => (
-        <p>{visibleText(say(line))}</p>
+      {text.split('\n').map((line) => (
+        <p>{visibleText(line)}</p>
       ))}
       {hasStack && <pre class="stack soft">{visibleLines(stack)}</pre>}
       {home !== undefined && (

@@ -1,8 +1,9 @@
 /* What a student reads about their settled total. */
 import { describeCeiling, describeDeduction, shortPoints } from '@lockstep/runs';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import { nameOfItem } from '../../settings/manual-items.ts';
 import type { LabResult, ManualResult, SubmissionResult } from '../../formats/results.ts';
+import { say } from '../report/language.ts';
 import { describeCappedPoints } from '../../settle/apply-ceiling.ts';
 import { describeDaysLeft } from '../../time/term-needs.ts';
 
@@ -10,17 +11,15 @@ import { describeDaysLeft } from '../../time/term-needs.ts';
 export function summaryOf(row: SubmissionResult): string {
   // The whole group reads this, and each member's points are private.
   if (row.members !== undefined)
-    return [
-      "Your group's tests",
-      'Your own points are in the gradebook.',
-      ...row.labs.flatMap(whyNotRun),
-    ].join('\n');
+    return ["Your group's tests", 'Your own points are in the gradebook.', ...row.labs.flatMap(whyNotRun)]
+      .map(say)
+      .join('\n');
   const total = msg`${shortPoints(row.points)} of ${shortPoints(row.possible)} points`;
-  return [total, ...circumstancesOf(row, true)].join('\n');
+  return [total, ...circumstancesOf(row, true)].map(say).join('\n');
 }
 
 /** Lists everything besides the tests that affects the total. Omits numbers of points unless `withPoints` is set. */
-export function circumstancesOf(row: SubmissionResult, withPoints = false): string[] {
+export function circumstancesOf(row: SubmissionResult, withPoints = false): Text[] {
   const { labs, late, override } = row;
   // No penalty applies to an overridden total, so a sentence about one would state a second score.
   if (override !== undefined) {
@@ -53,11 +52,11 @@ export function circumstancesOf(row: SubmissionResult, withPoints = false): stri
   ];
 }
 
-function whyNotRun({ lab, reason }: LabResult): string[] {
-  return reason === undefined ? [] : [`${lab}: ${reason}`];
+function whyNotRun({ lab, reason }: LabResult): Text[] {
+  return reason === undefined ? [] : [msg`${lab}: ${reason}`];
 }
 
-function describeItem(item: ManualResult): string[] {
+function describeItem(item: ManualResult): Text[] {
   const [name, points, possible] = [nameOfItem(item), shortPoints(item.points), shortPoints(item.possible)];
   if (item.isPending)
     return [msg`Up to ${possible} points for ${name} come on top of the tests. Your teacher gives them.`];
@@ -69,7 +68,7 @@ function describeItem(item: ManualResult): string[] {
   ];
 }
 
-function describeOverride({ lab, override }: LabResult): string[] {
+function describeOverride({ lab, override }: LabResult): Text[] {
   if (override === undefined) return [];
   if (override.note === undefined) return [msg`Your teacher set the points for ${lab}.`];
   return [msg`Your teacher set the points for ${lab}: ${override.note}`];
@@ -78,8 +77,8 @@ function describeOverride({ lab, override }: LabResult): string[] {
 function describeLate(
   { days, hours, factor, before }: NonNullable<SubmissionResult['late']>,
   withPoints: boolean,
-): string {
-  const whole = withPoints ? `${shortPoints(before)} points` : 'the points';
+): Text {
+  const whole = withPoints ? msg`${shortPoints(before)} points` : 'the points';
   const late = hours === undefined ? pluralize(days, 'late day') : pluralize(hours, 'late hour');
-  return `${late}: you keep ${shortPoints(factor * 100)} % of ${whole}.`;
+  return msg`${late}: you keep ${shortPoints(factor * 100)} % of ${whole}.`;
 }

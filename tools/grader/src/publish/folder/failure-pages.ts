@@ -16,7 +16,7 @@ export async function writeFailure(
   folder: string,
   path: string,
   failure: Failure,
-  speech?: PageLocalizer,
+  localizer?: PageLocalizer,
   reportName = REPORT,
 ): Promise<void> {
   writeWhole(join(folder, path), toJson(failure), { isPrivate: true });
@@ -28,7 +28,7 @@ export async function writeFailure(
     { text: 'The failure file', href: encodeURI(file) },
   ];
   const view = { ...viewOfFailure(failure, commands), links };
-  const page = await renderRunPage(speech?.sayRun(view) ?? view);
+  const page = await renderRunPage(localizer?.sayRun(view) ?? view);
   writeWhole(join(folder, pageOf(path)), page, { isPrivate: true });
 }
 

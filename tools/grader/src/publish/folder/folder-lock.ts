@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError, type Text } from '@lockstep/sentences';
 import { randomInt, randomUUID } from 'node:crypto';
 import {
   existsSync,
@@ -44,7 +44,7 @@ export interface FolderLock {
 export interface LockOptions {
   readonly signal?: AbortSignal | undefined;
   /** Called once, with a message for the user, if another grading holds the lock. */
-  readonly onWait?: ((message: string) => void) | undefined;
+  readonly onWait?: ((message: Text) => void) | undefined;
 }
 
 /** Waits for the folder's lock. Returns `undefined` if the signal aborts the wait. */
@@ -78,11 +78,11 @@ function create(folder: string, name: string): void {
 }
 
 function unwritable(folder: string, error: unknown): GradingError {
-  return new GradingError(msg`The results cannot be written to ${folder}: ${(error as Error).message}`);
+  return new GradingError(msg`The results cannot be written to ${folder}: ${textOfError(error)}`);
 }
 
 /** Describes another live process that holds or wants the lock. Deletes the files of dead processes. */
-function otherHolder(folder: string, own: string): string | undefined {
+function otherHolder(folder: string, own: string): Text | undefined {
   const modified = (name: string): number =>
     statSync(join(folder, name), { throwIfNoEntry: false })?.mtimeMs ?? 0;
   // Both times come from the file system, whose clock may differ from ours on a network drive.
@@ -91,7 +91,7 @@ function otherHolder(folder: string, own: string): string | undefined {
     const { pid, host } = LOCK_NAME.exec(name)?.groups ?? {};
     if (name === own || pid === undefined || host === undefined) continue;
     const hasEnded = host === HOST && !mayHold(Number(pid), join(realpathSync(folder), name));
-    if (!hasEnded && now - modified(name) <= STALE_MS) return `process ${pid} on ${host}`;
+    if (!hasEnded && now - modified(name) <= STALE_MS) return msg`process ${pid} on ${host}`;
     rmSync(join(folder, name), { force: true });
   }
   return undefined;

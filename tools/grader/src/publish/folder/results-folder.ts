@@ -1,10 +1,11 @@
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError } from '@lockstep/sentences';
 import { copyWhole, writeFolder, writeWhole } from '@lockstep/files';
 import { safeFolderName, toJson } from '@lockstep/runs';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseFailure, type Failure } from '@lockstep/test-harness/trace';
 import { GradingError } from '../../formats/grading-error.ts';
+import { toStoredResults } from '../../formats/phrases.ts';
 import { readResults, readTimes } from '../../formats/read-results.ts';
 import type { PageLocalizer } from '../report/language.ts';
 import { renderReport } from '../report/page.tsx';
@@ -30,16 +31,16 @@ export class ResultsFolder {
   /** The output of a grading in progress. */
   readonly unfinished: UnfinishedFolder;
 
-  readonly #speech: PageLocalizer | undefined;
+  readonly #localizer: PageLocalizer | undefined;
   #results: Results | undefined;
   #times: Times | undefined;
   #version = '';
 
-  /** @param speech the language of the pages, if not English. */
-  constructor(path: string, speech?: PageLocalizer) {
+  /** @param localizer the language of the pages, if not English. */
+  constructor(path: string, localizer?: PageLocalizer) {
     this.path = resolve(path);
-    this.#speech = speech;
-    this.unfinished = new UnfinishedFolder(join(this.path, UNFINISHED), speech);
+    this.#localizer = localizer;
+    this.unfinished = new UnfinishedFolder(join(this.path, UNFINISHED), localizer);
     this.refresh();
   }
 
@@ -162,14 +163,14 @@ export class ResultsFolder {
       const allTimes = updated === undefined ? times : this.#withEarlierTimes(times);
       writeWhole(
         join(this.path, REPORT),
-        renderReport(results, allTimes, undefined, this.#speech, similarity),
+        renderReport(results, allTimes, undefined, this.#localizer, similarity),
         PRIVATE,
       );
       writeWhole(join(this.path, TIMES), toJson(allTimes), PRIVATE);
-      writeWhole(join(this.path, RESULTS), toJson(results), PRIVATE);
+      writeWhole(join(this.path, RESULTS), toJson(toStoredResults(results)), PRIVATE);
       this.unfinished.end();
     } catch (error) {
-      throw new GradingError(msg`The results cannot be written to ${this.path}: ${(error as Error).message}`);
+      throw new GradingError(msg`The results cannot be written to ${this.path}: ${textOfError(error)}`);
     }
   }
 

@@ -22,13 +22,13 @@ const MIN_PAUSE_MS = 5000;
  */
 export class UnfinishedFolder {
   readonly path: string;
-  readonly #speech: PageLocalizer | undefined;
+  readonly #localizer: PageLocalizer | undefined;
   readonly #kept = new Set<string>();
   #nextPageAt = 0;
 
-  constructor(path: string, speech?: PageLocalizer) {
+  constructor(path: string, localizer?: PageLocalizer) {
     this.path = path;
-    this.#speech = speech;
+    this.#localizer = localizer;
   }
 
   /** Reads a failure file that an interrupted grading left behind. */
@@ -42,7 +42,7 @@ export class UnfinishedFolder {
 
   /** Writes a failure file and its page. */
   async keep(path: string, failure: Failure): Promise<void> {
-    await writeFailure(this.path, path, failure, this.#speech);
+    await writeFailure(this.path, path, failure, this.#localizer);
     this.#kept.add(path);
   }
 
@@ -50,7 +50,7 @@ export class UnfinishedFolder {
   show(soFar: () => Results, all: number): void {
     const started = performance.now();
     if (started < this.#nextPageAt) return;
-    writeWhole(join(this.path, REPORT), renderReport(soFar(), undefined, all, this.#speech), {
+    writeWhole(join(this.path, REPORT), renderReport(soFar(), undefined, all, this.#localizer), {
       isPrivate: true,
       isScratch: true,
     });

@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import { describeFailure } from '@lockstep/test-harness/trace';
 import type { TestResult } from '../../formats/results.ts';
 
@@ -18,8 +19,7 @@ export function forTeacher(failure: TestFailure): TestFailure {
 }
 
 /** Names a failure for the teacher, as `lockstep replay` does. */
-export function causeOf(failure: TestFailure): string {
-  return failure.notImplemented === true
-    ? 'not implemented'
-    : describeFailure({ verdict: forTeacher(failure) }).name;
+export function causeOf(failure: TestFailure, translate: (text: Text) => string = String): string {
+  if (failure.notImplemented === true) return translate('not implemented');
+  return describeFailure({ verdict: forTeacher(failure) }, translate).name;
 }

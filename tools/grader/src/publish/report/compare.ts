@@ -1,8 +1,9 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { byName, DATA_RACE, shortPoints, sum } from '@lockstep/runs';
 import { headline } from '@lockstep/test-harness/trace';
 import { isSameRow } from '../../formats/merge-rows.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../../formats/results.ts';
+import { distinctTexts, firstLine } from '../../formats/texts.ts';
 import { lateLabel } from '../../time/late.ts';
 import { formatPoints } from './language.ts';
 
@@ -17,7 +18,7 @@ export interface PointsChange {
   readonly wasHeld?: true;
   readonly isHeld?: true;
   /** Short descriptions of the causes, tests first. */
-  readonly causes: readonly string[];
+  readonly causes: readonly Text[];
 }
 
 /** Lists the students whose points differ between two gradings, with the causes. */
@@ -78,7 +79,7 @@ function formerly({ points, status }: SubmissionResult): Pick<PointsChange, 'bef
 
 /** A cause that many students share, such as a new test. */
 export interface CommonCause {
-  readonly cause: string;
+  readonly cause: Text;
   readonly names: readonly string[];
   /** The change in points, if it is the same for all of them. */
   readonly difference?: number;
@@ -95,26 +96,27 @@ export function groupChanges(changes: readonly PointsChange[]): {
   readonly common: readonly CommonCause[];
   readonly single: readonly PointsChange[];
 } {
-  const byCause = new Map<string, PointsChange[]>();
+  const byCause = new Map<string, { cause: Text; all: PointsChange[] }>();
   for (const change of changes)
-    for (const cause of change.causes) byCause.getOrInsert(cause, []).push(change);
-  const common = [...byCause].filter(([, all]) => all.length >= MANY);
-  const isCommon = new Set(common.map(([cause]) => cause));
+    for (const cause of change.causes)
+      byCause.getOrInsert(String(cause), { cause, all: [] }).all.push(change);
+  const common = [...byCause.values()].filter(({ all }) => all.length >= MANY);
+  const isCommon = new Set(common.map(({ cause }) => String(cause)));
   return {
-    common: common.map(([cause, all]) => {
+    common: common.map(({ cause, all }) => {
       const differences = new Set(all.map(({ before = 0, after = 0 }) => shortPoints(after - before)));
       const [difference] = differences.size === 1 ? differences : [];
       const names = all.map(({ name }) => name);
       return { cause, names, ...(difference === undefined ? {} : { difference }) };
     }),
     single: changes.flatMap((change) => {
-      const causes = change.causes.filter((cause) => !isCommon.has(cause));
+      const causes = change.causes.filter((cause) => !isCommon.has(String(cause)));
       return causes.length === 0 && change.causes.length > 0 ? [] : [{ ...change, causes }];
     }),
   };
 }
 
-function causesOf(before: SubmissionResult, after: SubmissionResult): string[] {
+function causesOf(before: SubmissionResult, after: SubmissionResult): Text[] {
   const causes = after.labs.flatMap((lab) => {
     const old = before.labs.find((one) => one.lab === lab.lab);
     return old === undefined
@@ -128,14 +130,19 @@ function causesOf(before: SubmissionResult, after: SubmissionResult): string[] {
         ];
   });
   if (before.status !== after.status) causes.push(after.status === 'graded' ? 'no longer held' : 'now held');
-  const factor = ({ late }: SubmissionResult): string =>
-    late === undefined ? 'on time' : `${lateLabel(late)}, keeps ${Math.round(late.factor * 100)} %`;
-  if (factor(before) !== factor(after)) causes.push(`${factor(after)} (before: ${factor(before)})`);
+  const [old, now] = [describeLateness(before), describeLateness(after)];
+  if (String(old) !== String(now)) causes.push(msg`${now} (before: ${old})`);
   if (before.override?.reason !== after.override?.reason || after.override !== undefined) {
     const { override } = after;
-    causes.push(override === undefined ? 'the total is no longer overridden' : `by hand: ${override.reason}`);
+    causes.push(
+      override === undefined ? 'the total is no longer overridden' : msg`by hand: ${override.reason}`,
+    );
   }
-  return [...new Set(causes)];
+  return distinctTexts(causes);
+}
+
+function describeLateness({ late }: SubmissionResult): Text {
+  return late === undefined ? 'on time' : msg`${lateLabel(late)}, keeps ${Math.round(late.factor * 100)} %`;
 }
 
 /** Compares points with a tolerance, because a sum depends on the order of its terms. */
@@ -144,14 +151,14 @@ function isSame(before: number, after: number): boolean {
 }
 
 /** Describes a change caused by an override of the whole lab, or of tests that couldn't run. */
-function overrideCauses(before: LabResult, after: LabResult): string[] {
+function overrideCauses(before: LabResult, after: LabResult): Text[] {
   if (isSame(before.points, after.points)) return [];
   const change = `${after.lab}: ${formatPoints(before.points)} → ${formatPoints(after.points)}`;
-  if (after.override !== undefined) return [`${change}, by hand: ${after.override.reason}`];
+  if (after.override !== undefined) return [msg`${change}, by hand: ${after.override.reason}`];
   return before.override === undefined ? [] : [msg`${change}, no longer overridden`];
 }
 
-function manualCauses({ manual: before = [] }: LabResult, { manual: after = [] }: LabResult): string[] {
+function manualCauses({ manual: before = [] }: LabResult, { manual: after = [] }: LabResult): Text[] {
   const ids = new Set([...before, ...after].map(({ id }) => id));
   return [...ids].flatMap((id) => {
     const [old = 0, now = 0] = [before, after].map((items) => items.find((one) => one.id === id)?.points);
@@ -159,14 +166,14 @@ function manualCauses({ manual: before = [] }: LabResult, { manual: after = [] }
   });
 }
 
-function deductionCauses(before: LabResult, after: LabResult): string[] {
+function deductionCauses(before: LabResult, after: LabResult): Text[] {
   const total = ({ deductions = [] }: LabResult): string =>
     formatPoints(sum(deductions.map((one) => one.points)));
   const [old, now] = [total(before), total(after)];
   return old === now ? [] : [msg`safety deductions in ${after.lab}: ${old} → ${now}`];
 }
 
-function ceilingCauses({ ceiling: before }: LabResult, { lab, ceiling: after }: LabResult): string[] {
+function ceilingCauses({ ceiling: before }: LabResult, { lab, ceiling: after }: LabResult): Text[] {
   if (before?.percent === after?.percent) return [];
   return [
     after === undefined
@@ -177,12 +184,12 @@ function ceilingCauses({ ceiling: before }: LabResult, { lab, ceiling: after }: 
   ];
 }
 
-function labCauses(before: LabResult, after: LabResult): string[] {
+function labCauses(before: LabResult, after: LabResult): Text[] {
   if (before.status !== after.status) {
     if (before.needsReview && after.needsReview) return [];
     const change = msg`${after.lab} is now ${after.status} (before: ${before.status})`;
     // The former reason would read as if it still held.
-    return [after.reason === undefined ? change : `${change}: ${after.reason.split('\n')[0] ?? ''}`];
+    return [after.reason === undefined ? change : msg`${change}: ${firstLine(after.reason)}`];
   }
   const ids = [...new Set([...after.tests, ...before.tests].map(({ id }) => id))];
   const causes = ids.flatMap((id) => {
@@ -201,26 +208,28 @@ function testCause(
   id: string,
   before: TestResult | undefined,
   after: TestResult | undefined,
-): string | undefined {
+): Text | undefined {
   // A test without points can change a grade only by failing.
   const matters = ({ possible, status }: TestResult): boolean => possible > 0 || status !== 'pass';
   if (after === undefined) return before && matters(before) ? msg`${id} no longer counts` : undefined;
   if (before === undefined) {
     if (!matters(after)) return undefined;
-    if (after.possible === 0) return `${id} is new, and didn't pass`;
-    return `${id} is new: ${formatPoints(after.points)} of ${formatPoints(after.possible)}`;
+    if (after.possible === 0) return msg`${id} is new, and didn't pass`;
+    return msg`${id} is new: ${formatPoints(after.points)} of ${formatPoints(after.possible)}`;
   }
   if (isSame(before.points, after.points)) return undefined;
   if (isSame(before.points / before.possible, after.points / after.possible)) return RESCALED;
-  const change = `${id}: ${formatPoints(before.points)} → ${formatPoints(after.points)}`;
-  if (after.override !== undefined) return `${change}, by hand: ${after.override.reason}`;
+  const [old, now] = [formatPoints(before.points), formatPoints(after.points)];
+  const change = `${id}: ${old} → ${now}`;
+  if (after.override !== undefined) return msg`${change}, by hand: ${after.override.reason}`;
   if (before.override !== undefined) return msg`${change}, no longer overridden`;
   if (before.possible !== after.possible)
-    return `${change}, now worth ${formatPoints(after.possible)} instead of ${formatPoints(before.possible)}`;
-  const seeds = (test: TestResult): string => `${test.passed} of ${test.runs + test.skipped}`;
-  if (seeds(after) === seeds(before)) return `${change}. ${after.note ?? 'The runs are scored differently.'}`;
-  const failure = after.failure ?? before.failure;
-  const why =
-    failure === undefined ? '' : ` (${after.failure === undefined ? 'before: ' : ''}${headline(failure)})`;
-  return `${change}, ${seeds(after)} seeds pass instead of ${seeds(before)}${why}`;
+    return msg`${change}, now worth ${formatPoints(after.possible)} instead of ${formatPoints(before.possible)}`;
+  const [passed, all] = [after.passed, after.runs + after.skipped];
+  const [passedBefore, allBefore] = [before.passed, before.runs + before.skipped];
+  if (passed === passedBefore && all === allBefore)
+    return msg`${id}: ${old} → ${now}. ${after.note ?? 'The runs are scored differently.'}`;
+  const seeds = msg`${change}, ${passed} of ${all} seeds pass instead of ${passedBefore} of ${allBefore}`;
+  if (after.failure !== undefined) return msg`${seeds} (${headline(after.failure)})`;
+  return before.failure === undefined ? seeds : msg`${seeds} (before: ${headline(before.failure)})`;
 }

@@ -49,7 +49,7 @@ export function HardestTests({
               {test.hidden === true && <em> {say('hidden')}</em>}
               <span class="soft">
                 {' '}
-                {reasons.map(([reason, times]) => `${say(reason)} (${times})`).join(' · ')}
+                {reasons.map(([reason, times]) => `${reason} (${times})`).join(' · ')}
               </span>
             </span>
           </li>
@@ -72,7 +72,7 @@ function describe(test: Hard['test'], graded: readonly LabResult[]): Hard {
   );
   const counts = new Map<string, number>();
   for (const failure of failures) {
-    const reason = failure === undefined ? 'too few seeds pass' : causeOf(failure);
+    const reason = failure === undefined ? say('too few seeds pass') : causeOf(failure, say);
     counts.set(reason, (counts.get(reason) ?? 0) + 1);
   }
   const reasons = [...counts].sort(([, a], [, b]) => b - a).slice(0, REASONS);

@@ -1,3 +1,4 @@
+import { pluralize } from '@lockstep/sentences';
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { fullName } from '../../formats/row-names.ts';
@@ -54,7 +55,7 @@ function Group({ group: { title, text, advice, grades, accept } }: { readonly gr
         students
       ) : (
         <details>
-          <summary>{say(`${grades.length} students`)}</summary>
+          <summary>{say(pluralize(grades.length, 'student'))}</summary>
           {students}
         </details>
       )}

@@ -1,6 +1,6 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
-import type { Sentence } from '@lockstep/test-harness/trace';
+
 import type { RunView } from '@lockstep/viewer';
 import { visibleText } from '@lockstep/test-harness/trace';
 import { createHash } from 'node:crypto';
@@ -13,38 +13,38 @@ import type { Results } from '../../formats/results.ts';
 export interface PageLocalizer {
   /** The HTML language tag, such as `zh-CN`. */
   readonly tag: string;
-  readonly say: (text: string | Sentence) => string;
+  readonly say: (text: Text) => string;
   /** Translates the page of a run. */
   readonly sayRun: (view: RunView) => RunView;
 }
 
 /** The language of the page being rendered. Rendering is synchronous, so a module variable is safe. */
-let speech: PageLocalizer | undefined;
+let localizer: PageLocalizer | undefined;
 
 /** Renders a page in the given language. */
 export function renderInLanguage(given: PageLocalizer | undefined, makePage: () => string): string {
-  speech = given;
+  localizer = given;
   try {
     return makePage();
   } finally {
-    speech = undefined;
+    localizer = undefined;
   }
 }
 
 /** Translates a sentence into the language of the page being rendered. */
-export function say(text: string | Sentence): string {
-  return speech?.say(text) ?? String(text);
+export function say(text: Text): string {
+  return localizer?.say(text) ?? String(text);
 }
 
 /** Formats `3 of 5` or `of 5`. Other languages use `3/5`, which needs no translation. */
 export function outOf(all: string | number, n?: string | number): string {
-  if (speech !== undefined) return `${n ?? ''}/${all}`;
+  if (localizer !== undefined) return `${n ?? ''}/${all}`;
   return n === undefined ? `of ${all}` : `${n} of ${all}`;
 }
 
 /** The HTML language tag of the page being rendered. */
 export function languageTag(): string {
-  return speech?.tag ?? 'en';
+  return localizer?.tag ?? 'en';
 }
 
 /** Formats points with at most two decimals. */
@@ -53,7 +53,7 @@ export function formatPoints(points: number): string {
 }
 
 /** Says what a test's failure cost, apart from any deduction or ceiling. */
-export function describeCost({ points, possible }: Pick<TestResult, 'points' | 'possible'>): string {
+export function describeCost({ points, possible }: Pick<TestResult, 'points' | 'possible'>): Text {
   const lost = shortPoints(shortPoints(possible) - shortPoints(points));
   return lost > 0 ? msg`lost ${lost} of ${formatPoints(possible)} points` : 'lost no points';
 }
@@ -75,19 +75,19 @@ export function anchorOf(name: string): string {
 }
 
 /** Names the commit that was graded, if the settings chose one. */
-export function describeCommit({ commit }: SubmissionResult): string[] {
+export function describeCommit({ commit }: SubmissionResult): Text[] {
   return commit === undefined ? [] : [msg`The graded commit is ${commit.id.slice(0, 12)}.`];
 }
 
 /** Says when the work was handed in, in the course's time zone, if that is known. */
-export function describeHandedIn({ handedInAt = '' }: SubmissionResult, results?: Results): string[] {
+export function describeHandedIn({ handedInAt = '' }: SubmissionResult, results?: Results): Text[] {
   const [due] = (results?.labs ?? []).flatMap(({ latePolicy }) => dueInText(latePolicy) ?? []);
   const ms = Date.parse(handedInAt);
   return Number.isNaN(ms) ? [] : [msg`Handed in at ${formatTime(ms, due?.zone)}.`];
 }
 
 /** Says when each lab was due. Results don't store a student's own deadline. */
-export function describeDue({ labs, assignment }: Results): string[] {
+export function describeDue({ labs, assignment }: Results): Text[] {
   return labs.flatMap(({ id, latePolicy }) => {
     const due = dueInText(latePolicy);
     if (due === undefined) return [];

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { describeFailure, visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
@@ -37,7 +37,7 @@ export function Matrix({ results, lab }: { readonly results: Results; readonly l
             <th colSpan={2} />
             {parts.map((part) => (
               <th class="part" colSpan={widthOf(part)} scope="colgroup">
-                {say(part === SEARCH_PART ? 'Search' : `Part ${part}`)}
+                {say(part === SEARCH_PART ? 'Search' : msg`Part ${part}`)}
               </th>
             ))}
           </tr>
@@ -180,7 +180,7 @@ function RowHead({ submission, result }: HeadProps): VNode {
           </>
         ))}
       </th>
-      <td class="total" title={formatArithmetic(total, adjustments, say) || undefined}>
+      <td class="total" title={say(formatArithmetic(total, adjustments)) || undefined}>
         {(isWhole ? submission.status !== 'graded' : result === undefined || !hasScore(result))
           ? '–'
           : formatPoints(total)}
@@ -212,7 +212,7 @@ function ItemCell({ id, result }: Pick<HeadProps, 'result'> & Pick<ManualResult,
 }
 
 /** Names whatever makes the points differ from the sum of the tests, and points to notes that need a decision. */
-function tagsOf({ labs, ...total }: SubmissionResult, result: LabResult | undefined): string[] {
+function tagsOf({ labs, ...total }: SubmissionResult, result: LabResult | undefined): Text[] {
   // With several labs, these two change only the total, which has its own table.
   const { late, override }: Partial<SubmissionResult> = labs.length === 1 ? total : {};
   const overrides = [override, result?.override, ...(result?.tests ?? []).map((test) => test.override)];
@@ -269,7 +269,7 @@ function Cell({ test, result, isFirst }: CellProps): VNode {
   if (score.status === 'pass') return <td class={isFirst ? 'first pass' : 'pass'}>✓</td>;
   if (score.status === 'suite-fault') {
     return (
-      <td class={`${place} no-score`} title={visibleText(score.note ?? '')}>
+      <td class={`${place} no-score`} title={visibleText(say(score.note ?? ''))}>
         n/a
       </td>
     );
@@ -282,7 +282,8 @@ function Cell({ test, result, isFirst }: CellProps): VNode {
     );
   }
   const failure = score.failure && forTeacher(score.failure);
-  const share = `${say(msg`${score.passed} of ${score.runs + score.skipped} seeds`)}, ${formatInterval(score.interval)}`;
+  const share = `${say(msg`${score.passed} of ${score.runs + score.skipped}
+    seeds`)}, ${formatInterval(score.interval)}`;
   const report = failure && describeFailure({ verdict: failure, seed: failure.seed }, say);
   const title = report === undefined ? share : `${share}. ${report.name}: ${report.summary}`;
   const text = cellText(score);

@@ -33,8 +33,8 @@ export interface Sheet {
 const CONTEXT = { before: 10, after: 6, characters: 240 };
 
 /** Renders a student's sheet, which has no answers. */
-export function renderSheet({ row, questions }: Sheet, speech?: PageLocalizer): string {
-  return renderInLanguage(speech, () =>
+export function renderSheet({ row, questions }: Sheet, localizer?: PageLocalizer): string {
+  return renderInLanguage(localizer, () =>
     renderDocument(
       say('Questions about your code'),
       <main>
@@ -49,8 +49,8 @@ export function renderSheet({ row, questions }: Sheet, speech?: PageLocalizer): 
 }
 
 /** Renders the teacher's copy of all sheets. */
-export function renderAnswers(sheets: readonly Sheet[], speech?: PageLocalizer): string {
-  return renderInLanguage(speech, () =>
+export function renderAnswers(sheets: readonly Sheet[], localizer?: PageLocalizer): string {
+  return renderInLanguage(localizer, () =>
     renderDocument(
       say('Oral check: questions and answers'),
       <main>
@@ -72,7 +72,8 @@ export function renderAnswers(sheets: readonly Sheet[], speech?: PageLocalizer):
                   <p class="soft">
                     <a href={encodeURI(question.page)}>{say(msg`The failing run of ${question.test}`)}</a>
                     {question.evidence &&
-                      ` · ${say(msg`${question.evidence.passed} of ${question.evidence.tried} sampled tests still pass`)}`}
+                      ` · ${say(msg`${question.evidence.passed} of ${question.evidence.tried} sampled tests still
+                        pass`)}`}
                   </p>
                 </div>
               </>

@@ -1,4 +1,4 @@
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import type { VNode } from 'preact';
 import { isAbsent } from '../../formats/merge-rows.ts';
 import type { Results, SubmissionResult, Times } from '../../formats/results.ts';
@@ -26,10 +26,10 @@ export function renderReport(
   results: Results,
   times?: Times,
   all?: number,
-  speech?: PageLocalizer,
+  localizer?: PageLocalizer,
   similarity?: Similarity,
 ): string {
-  return renderInLanguage(speech, () =>
+  return renderInLanguage(localizer, () =>
     renderDocument(
       say(msg`Lockstep report: ${titlesOf(results)}`),
       <Report results={results} times={times} all={all} similarity={similarity} />,
@@ -77,14 +77,14 @@ function Report({ results, times, all, similarity }: ReportProps): VNode {
       {results.labs.length > 1 && <Totals results={byName} />}
       {results.labs.map((lab) => (
         <>
-          {results.labs.length > 1 && <h2>{say(`${lab.title}: students`)}</h2>}
+          {results.labs.length > 1 && <h2>{say(msg`${lab.title}: students`)}</h2>}
           {bySuite(byName, lab).map((suite) => (
             <Matrix {...suite} />
           ))}
         </>
       ))}
       {similarity && <SimilarCode results={results} similarity={similarity} />}
-      <HowToRead results={results} walls={times?.walls} />
+      <HowToRead results={results} sandboxLayers={times?.walls} />
       <div class="each">
         <h2>{say('Details by submission')}</h2>
         <p class="soft">
@@ -106,7 +106,7 @@ function hasRun({ labs }: SubmissionResult): boolean {
 }
 
 /** The roster adds a row for each student who has handed in nothing. */
-function countSubmissions(rows: readonly SubmissionResult[]): string {
+function countSubmissions(rows: readonly SubmissionResult[]): Text {
   const absent = rows.filter(isAbsent).length;
   const present = pluralize(rows.length - absent, 'submission');
   return absent === 0 ? present : msg`${present} and ${pluralize(absent, 'student')} without one`;
@@ -114,10 +114,10 @@ function countSubmissions(rows: readonly SubmissionResult[]): string {
 
 interface HowToReadProps {
   readonly results: Results;
-  readonly walls: readonly string[] | undefined;
+  readonly sandboxLayers: readonly string[] | undefined;
 }
 
-function HowToRead({ results, walls }: HowToReadProps): VNode {
+function HowToRead({ results, sandboxLayers }: HowToReadProps): VNode {
   const hidden = results.labs.flatMap(({ tests }) => tests.filter((test) => test.hidden === true)).length;
   return (
     <>
@@ -125,10 +125,14 @@ function HowToRead({ results, walls }: HowToReadProps): VNode {
       <p class="soft">{explanationOf(results).map(say).join(' ')}</p>
       {hidden > 0 && (
         <p class="soft">
-          {say(`Students do not have the ${hidden === 1 ? 'test' : `${hidden} tests`} marked “hidden”.`)}
+          {say(
+            hidden === 1
+              ? 'Students do not have the test marked “hidden”.'
+              : msg`Students do not have the ${hidden} tests marked “hidden”.`,
+          )}
         </p>
       )}
-      {walls !== undefined && <Walls walls={walls} />}
+      {sandboxLayers !== undefined && <Sandbox layers={sandboxLayers} />}
     </>
   );
 }
@@ -141,17 +145,19 @@ function explanationOf({
   nodeMajor,
   credit,
   untilDecided,
-}: Results): string[] {
+}: Results): Text[] {
   const used = pluralize(seeds, hasSecretSeeds ? 'secret seed' : 'seed');
   const tests = submissions.flatMap(({ labs }) => labs).flatMap((lab) => lab.tests);
   const hasLinks = !hasSecretSeeds || tests.some(({ failure }) => failure?.artefact ?? failure?.privateRun);
-  const link = hasLinks ? ' and links to a failing run' : '';
+
   return [
     msg`${countSubmissions(submissions)}, graded with ${used} per test on Node ${nodeMajor}.`,
     msg`The grader was Lockstep ${lockstepVersion}.`,
     CREDIT[credit],
-    `A cell shows how many seeds passed${link}. “–” means not implemented. “n/r” means that all runs passed but ` +
-      'missed the situation under test.',
+    hasLinks
+      ? 'A cell shows how many seeds passed and links to a failing run.'
+      : 'A cell shows how many seeds passed.',
+    '“–” means not implemented. “n/r” means that all runs passed but missed the situation under test.',
     ...(submissions.some(({ labs }) => labs.some(({ skippedTests }) => skippedTests !== undefined))
       ? ["“n/a” means that the test doesn't apply to this submission. Its other tests share the points."]
       : []),
@@ -193,23 +199,23 @@ const CREDIT: Readonly<Record<Results['credit'], string>> = {
     'bound for a perfect score.',
 };
 
-const WALLS: Readonly<Record<string, string>> = {
+const SANDBOX_LAYERS: Readonly<Record<string, string>> = {
   limits: 'limits on memory, stack, files and core dumps',
   bubblewrap: 'separate namespaces: no network, no other processes, and only the program’s files',
   'other-user': 'a separate user without capabilities',
   'no-network': 'no network',
 };
 
-function Walls({ walls }: { readonly walls: readonly string[] }): VNode {
+function Sandbox({ layers }: { readonly layers: readonly string[] }): VNode {
+  const added = layers.map((layer) => `${layer} (${say(SANDBOX_LAYERS[layer] ?? '')})`).join('; ');
   return (
     <p class="soft">
       {say('Every process ran in the JavaScript sandbox and under Node’s permission flags.')}{' '}
-      {walls.length === 0
-        ? say('This machine had no operating-system sandbox.')
-        : say(
-            msg`The operating system added
-                ${walls.map((wall) => `${wall} (${say(WALLS[wall] ?? '')})`).join('; ')}.`,
-          )}
+      {say(
+        layers.length === 0
+          ? 'This machine had no operating-system sandbox.'
+          : msg`The operating system added ${added}.`,
+      )}
     </p>
   );
 }

@@ -45,7 +45,7 @@ export function SimilarCode({
           {group.map((pair) => (
             <Pair pair={pair}>
               {Math.round(pair.share * 100)} % {linkTo(pair.submission)} ↔{' '}
-              {pair.isKnown ? visibleText(say(pair.other)) : linkTo(pair.other)}
+              {pair.isKnown ? visibleText(say(pair.other)) : linkTo(String(pair.other))}
             </Pair>
           ))}
         </div>

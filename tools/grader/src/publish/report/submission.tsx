@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { describeCeiling, describeDeduction } from '@lockstep/runs';
 import { formatMs } from '@lockstep/test-harness/text';
 import { visibleText } from '@lockstep/test-harness/trace';
@@ -58,7 +58,7 @@ function Scores({ results, submission }: RowProps): VNode {
   const share = submission.possible === 0 ? 0 : Math.min(1, submission.points / submission.possible);
   const people = peopleOf(submission);
   const adjustments = submission.status === 'graded' ? adjustmentsOf(submission) : [];
-  const arithmetic = formatArithmetic(submission.points, adjustments, say);
+  const arithmetic = say(formatArithmetic(submission.points, adjustments));
   return (
     <>
       <header>
@@ -98,16 +98,16 @@ function Scores({ results, submission }: RowProps): VNode {
 /** Explains lateness and overrides, and shows the notes for the teacher. */
 function Remarks({ results, submission }: RowProps): VNode | null {
   const { late, override, notes = [] } = submission;
-  const { unit = 'day' } = submission.termLateDays ?? {};
+
   const remarks = [
     ...describeCommit(submission),
     ...describeHandedIn(submission, results),
-    ...(late === undefined ? [] : [override === undefined ? describeLate(late) : `${timeLate(late)} late.`]),
-    ...(late?.termDays === undefined
+    ...(late === undefined
       ? []
-      : [`This used ${late.termDays} of the term's late ${unit}s, which leaves ${late.termDaysLeft ?? 0}.`]),
+      : [override === undefined ? describeLate(late) : msg`${timeLate(late)} late.`]),
+    ...describeDaysUsed(submission),
     ...describeDaysLeft(submission),
-    ...(override === undefined ? [] : [describeOverride('the total', submission.points, override)]),
+    ...(override === undefined ? [] : [describeTotalOverride(submission.points, override)]),
     ...notes,
   ];
   return remarks.length === 0 ? null : (
@@ -115,25 +115,47 @@ function Remarks({ results, submission }: RowProps): VNode | null {
   );
 }
 
-function describeLate(lateness: NonNullable<SubmissionResult['late']>): string {
-  const { factor, before, hours: all = lateness.days, chargedHours: charged = lateness.charged } = lateness;
-  const late = `${timeLate(lateness)} late`;
-  if (factor === 1) return `${late}, with no penalty.`;
-  if (factor === 0)
-    return `${late}, past the last accepted day: all ${formatPoints(before)} points are lost.`;
-  const kept = `${formatPoints(factor * 100)} % of ${formatPoints(before)} points remain`;
-  return charged === all ? `${late}: ${kept}.` : `${late}, ${charged} with a penalty: ${kept}.`;
+function describeDaysUsed({ late, termLateDays }: SubmissionResult): Text[] {
+  const { termDays: used, termDaysLeft: left = 0 } = late ?? {};
+  if (used === undefined) return [];
+  return [
+    termLateDays?.unit === 'hour'
+      ? msg`This used ${used} of the term's late hours, which leaves ${left}.`
+      : msg`This used ${used} of the term's late days, which leaves ${left}.`,
+  ];
+}
+
+function describeLate(lateness: NonNullable<SubmissionResult['late']>): Text {
+  const { factor, hours, days, chargedHours: charged = lateness.charged } = lateness;
+  const [time, percent, before] = [
+    timeLate(lateness),
+    formatPoints(factor * 100),
+    formatPoints(lateness.before),
+  ];
+  if (factor === 1) return msg`${time} late, with no penalty.`;
+  if (factor === 0) return msg`${time} late, past the last accepted day: all ${before} points are lost.`;
+  if (charged === (hours ?? days)) return msg`${time} late: ${percent} % of ${before} points remain.`;
+  return hours === undefined
+    ? msg`${time} late, ${charged} with a penalty: ${percent} % of ${before} points remain.`
+    : msg`${hours} hours late, ${charged} with a penalty: ${percent} % of ${before} points remain.`;
+}
+
+function describeTotalOverride(
+  points: number,
+  { earned, reason }: NonNullable<TestResult['override']>,
+): Text {
+  return msg`Override: the total gets ${formatPoints(points)} instead of ${formatPoints(earned)} points (${reason}).`;
 }
 
 function describeOverride(
   what: string,
   points: number,
   { earned, reason }: NonNullable<TestResult['override']>,
-): string {
+): Text {
   return msg`Override: ${what} gets ${formatPoints(points)} instead of ${formatPoints(earned)} points (${reason}).`;
 }
 
-function describeItem(item: ManualResult): string {
+function describeItem(item: ManualResult): Text {
   const [name, points, possible] = [nameOfItem(item), formatPoints(item.points), formatPoints(item.possible)];
   const { reason = '' } = item.override ?? {};
   return reason === ''
@@ -236,16 +258,14 @@ function FailureGroup({ tests }: { readonly tests: readonly TestResult[] }): VNo
   const [first] = tests;
   const failure = first?.failure && forTeacher(first.failure);
   if (first === undefined || failure === undefined) return null;
-  const where = failure.node === undefined ? '' : ` on ${failure.node}`;
-  const when = failure.atMs === undefined ? '' : ` at ${formatMs(failure.atMs)}`;
-  const seed = failure.seed === undefined ? '' : `, seed ${failure.seed}`;
+
   return (
     <div class="failure">
       <h4>
-        {say(causeOf(failure))} {failure.property !== 'check' && <Kind kind={failure.kind} />}
+        {causeOf(failure, say)} {failure.property !== 'check' && <Kind kind={failure.kind} />}
       </h4>
       <FailureText failure={{ verdict: failure, seed: failure.seed }} />
-      <p class="soft">{say(`Seen in ${first.id}${where}${when}${seed}.`)}</p>
+      <p class="soft">{say(describePlace(first.id, failure))}</p>
       {failure.artefact !== undefined && (
         <p class="soft">
           {say("To replay the run, from this report's folder:")}{' '}
@@ -259,6 +279,19 @@ function FailureGroup({ tests }: { readonly tests: readonly TestResult[] }): VNo
       </ul>
     </div>
   );
+}
+
+function describePlace(test: string, { node, atMs, seed }: NonNullable<TestResult['failure']>): Text {
+  if (atMs === undefined)
+    return seed === undefined ? msg`Seen in ${test}.` : msg`Seen in ${test}, seed ${seed}.`;
+  const time = formatMs(atMs);
+  if (node === undefined)
+    return seed === undefined
+      ? msg`Seen in ${test} at ${time}.`
+      : msg`Seen in ${test} at ${time}, seed ${seed}.`;
+  return seed === undefined
+    ? msg`Seen in ${test} on ${node} at ${time}.`
+    : msg`Seen in ${test} on ${node} at ${time}, seed ${seed}.`;
 }
 
 /** Shows the kind of failure unless the headline already does. */

@@ -46,7 +46,7 @@ function Row({ submission, labs }: { readonly submission: SubmissionResult } & P
           {result === undefined || !hasScore(result) ? '–' : formatPoints(result.points)}
         </td>
       ))}
-      <td class="first how">{isGraded && formatArithmetic(points, adjustmentsOfTotal(submission), say)}</td>
+      <td class="first how">{isGraded && say(formatArithmetic(points, adjustmentsOfTotal(submission)))}</td>
     </tr>
   );
 }

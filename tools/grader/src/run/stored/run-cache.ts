@@ -97,7 +97,7 @@ export class RunCache {
   readonly #salt: string;
   readonly #maker: RunProducer;
   readonly #isReadOnly: boolean;
-  /** This shelf's salt, and then those of other files, newest first. */
+  /** This cache's salt, and then those of other files, newest first. */
   readonly #salts: readonly string[];
   /** Each key's lines, oldest first. */
   readonly #runs = new Map<string, StoredRun[]>();

@@ -62,7 +62,8 @@ export class StoredBuilds {
   async #wholeBundle(bundle: Bundle): Promise<Bundle> {
     const built = await this.#pending.get(bundle)?.();
     if (built === undefined) return bundle;
-    if (!built.ok) throw new Error(`${bundle.name} built earlier, but fails to build now: ${built.message}`);
+    if (!built.ok)
+      throw new Error(`${bundle.name} built earlier, but fails to build now: ${String(built.message)}`);
     return built.bundle;
   }
 

@@ -84,11 +84,11 @@ class StoredRuns {
     const known: Row[] = [];
     const missing: Job['runs'][number][] = [];
     const own = new Map<string, RunCache>();
-    const shelfOf = this.#shelvesFor(job);
+    const cacheOf = this.#cachesFor(job);
     for (const run of job.runs) {
-      const shelf = await shelfOf(run.test);
-      own.set(run.test, shelf);
-      const row = shelf.get(run.test, run.seed, tests.get(run.test), circumstances);
+      const cache = await cacheOf(run.test);
+      own.set(run.test, cache);
+      const row = cache.get(run.test, run.seed, tests.get(run.test), circumstances);
       if (row === undefined) missing.push(run);
       else known.push(row);
     }
@@ -116,8 +116,8 @@ class StoredRuns {
     how: RunOptions,
   ): Promise<EngineOutcome> {
     const { onMade } = this.#options;
-    const shelf = await this.#shelvesFor(job)(searchOf(job.lab.id));
-    const known = shelf.getSearch(search);
+    const cache = await this.#cachesFor(job)(searchOf(job.lab.id));
+    const known = cache.getSearch(search);
     if (known !== undefined) return { rows: [], search: known };
     const take = (row: Row): void => {
       onMade?.();
@@ -126,12 +126,12 @@ class StoredRuns {
     const outcome = await this.#engine.runJob(await this.#builds.whole(job), take, how);
     const { search: made, defects } = outcome;
     const isWhole = made !== undefined && defects === undefined && made.found?.row.notRun !== true;
-    if (isWhole) shelf.putSearch(search, made);
+    if (isWhole) cache.putSearch(search, made);
     return outcome;
   }
 
   /** Opens each test's stored runs. They stay open during the job. */
-  #shelvesFor(job: Job): (test: string) => Promise<RunCache> {
+  #cachesFor(job: Job): (test: string) => Promise<RunCache> {
     const own = new Map<string, Promise<RunCache>>();
     return (test) => {
       const suites = this.#options.suitesOf?.(job.lab.id, test) ?? job.suites ?? [];
@@ -147,15 +147,15 @@ class StoredRuns {
   }
 
   #of(key: string, job: Job, suites: readonly string[]): Promise<RunCache> {
-    const shelf = this.#open.get(key) ?? this.#openFor(job, suites);
+    const cache = this.#open.get(key) ?? this.#openFor(job, suites);
     // Reinsert the key to keep the map in least-recently-used order.
     this.#open.delete(key);
-    this.#open.set(key, shelf);
+    this.#open.set(key, cache);
     for (const oldest of this.#open.keys()) {
       if (this.#open.size <= MAX_OPEN) break;
       this.#open.delete(oldest);
     }
-    return shelf;
+    return cache;
   }
 
   async #openFor(job: Job, suites: readonly string[]): Promise<RunCache> {

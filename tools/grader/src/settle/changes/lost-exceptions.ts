@@ -1,4 +1,5 @@
 /* Finds the overrides and extensions that a class was graded with, and that today's lists lack. */
+import { msg, type Text } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
 import { linesAbout, listDigests } from '../../reconcile/list-digests.ts';
 import { fullName } from '../../formats/row-names.ts';
@@ -6,6 +7,7 @@ import type { Grading } from '../../read/grading.ts';
 import type { Override } from '../../read/lists/overrides.ts';
 import { hasUnknownSection } from '../../read/lists/sections.ts';
 import type { SubmissionResult } from '../../formats/results.ts';
+import { distinctTexts } from '../../formats/texts.ts';
 import type { RosterEntry } from '../../formats/roster-entry.ts';
 import { deadlineOf, lateness, timeLate, type Lateness } from '../../time/late.ts';
 import { parseDateTime } from '../../time/date-times.ts';
@@ -16,7 +18,7 @@ import { parseDateTime } from '../../time/date-times.ts';
  *
  * @param gradedMs when the rows were graded.
  */
-export function lostExceptions(rows: readonly SubmissionResult[], now: Grading, gradedMs: number): string[] {
+export function lostExceptions(rows: readonly SubmissionResult[], now: Grading, gradedMs: number): Text[] {
   const lines = rows.flatMap((row) => {
     const { entries, overrides } = linesAbout(row, now);
     const hasLeft = now.roster.length > 0 && entries.length === 0;
@@ -28,10 +30,10 @@ export function lostExceptions(rows: readonly SubmissionResult[], now: Grading, 
       ...(row.lists.roster === digests.roster ? [] : lostExtension(row, entries, now, gradedMs)),
     ];
   });
-  return [...new Set(lines)];
+  return distinctTexts(lines);
 }
 
-function lostOverrides(row: SubmissionResult, overrides: readonly Override[]): string[] {
+function lostOverrides(row: SubmissionResult, overrides: readonly Override[]): Text[] {
   // A hold may have asked the teacher to remove or correct the override.
   if (row.holds?.some(({ reason }) => reason.includes('override')) === true) return [];
   const scores = [
@@ -48,8 +50,8 @@ function lostOverrides(row: SubmissionResult, overrides: readonly Override[]): s
     const isKept = own.some(
       (one) => one.outOf !== undefined || shortPoints(one.points) === shortPoints(points),
     );
-    const change = `${shortPoints(points)} → ${own[0]?.points ?? 'none'}`;
-    return isKept ? [] : `the override of ${id} for ${fullName(row)}: ${change}`;
+    const today = own[0]?.points ?? 'none';
+    return isKept ? [] : msg`the override of ${id} for ${fullName(row)}: ${shortPoints(points)} → ${today}`;
   });
 }
 
@@ -59,25 +61,25 @@ function lostExtension(
   entries: readonly RosterEntry[],
   now: Grading,
   gradedMs: number,
-): string[] {
+): Text[] {
   // The grade is held if the section matters.
   if (hasUnknownSection(entries, now.roster)) return [];
-  const subject = `the extension of ${fullName(row)}`;
+  const student = fullName(row);
   return now.plans.flatMap(({ lab, late: policy = now.late }) => {
     if (policy === undefined) return [];
     const dueMs = deadlineOf(entries, policy);
     const wasNotDue = row.holds?.some((one) => one.reason === 'not-due' && one.lab === lab.id) === true;
-    if (wasNotDue) return dueMs < gradedMs ? `${subject}: not due yet → overdue` : [];
+    if (wasNotDue) return dueMs < gradedMs ? msg`the extension of ${student}: not due yet → overdue` : [];
     if (row.handedInAt === undefined || row.status !== 'graded') return [];
     const before = row.labs.find((one) => one.lab === lab.id)?.late ?? row.late;
     // A list from another time zone moves the time together with the deadline.
     const listed = entries.flatMap(({ handedIn = '' }) => parseDateTime(handedIn, policy.zone, dueMs) ?? []);
     const after = lateness(Math.min(Date.parse(row.handedInAt), ...listed), 0, { ...policy, dueMs });
     const isLater = after.days > (before?.days ?? 0) || (after.hours ?? 0) > (before?.hours ?? Infinity);
-    return isLater ? `${subject}: ${describe(before)} → ${describe(after)}` : [];
+    return isLater ? msg`the extension of ${student}: ${describe(before)} → ${describe(after)}` : [];
   });
 }
 
-function describe(late: Lateness | undefined): string {
-  return late === undefined || late.days === 0 ? 'on time' : `${timeLate(late)} late`;
+function describe(late: Lateness | undefined): Text {
+  return late === undefined || late.days === 0 ? 'on time' : msg`${timeLate(late)} late`;
 }
