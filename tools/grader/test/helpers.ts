@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import type { Engine } from '@lockstep/runs';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -25,6 +26,7 @@ import type {
   Preview,
   SubmissionResult,
 } from '../src/index.ts';
+import { inEnglish, type English } from './in-english.ts';
 
 /**
  * The scripted outcome of a run. `hang` kills the child process, `charged` is never executed, and `test-throws` is an
@@ -204,7 +206,7 @@ export interface How extends Partial<FolderOptions> {
 }
 
 /** The results, and the engine with its recorded jobs. */
-export interface ToyGrade extends FolderGrade {
+export interface ToyGrade extends English<FolderGrade> {
   readonly engine: ScriptedEngine;
 }
 
@@ -254,14 +256,14 @@ export class ToyClass {
   /** Updates the results in a folder, as `lockstep grade` does. */
   async grade(how: How = {}): Promise<ToyGrade> {
     const { arguments: given, options } = await this.#prepare(how);
-    const onSetAside = (sentence: string): void => void this.said.push(sentence);
-    return { ...(await gradeIntoFolder(...given, { onSetAside, ...options })), engine: given[0] };
+    const onSetAside = (message: Text): void => void this.said.push(String(message));
+    return { ...inEnglish(await gradeIntoFolder(...given, { onSetAside, ...options })), engine: given[0] };
   }
 
   /** Previews a grading, as `--dry-run` does. */
-  async preview(how: How = {}): Promise<Preview> {
+  async preview(how: How = {}): Promise<English<Preview>> {
     const { arguments: given, options } = await this.#prepare(how);
-    return previewClass(...given, options);
+    return inEnglish(await previewClass(...given, options));
   }
 
   async #prepare({
@@ -288,10 +290,10 @@ export class ToyClass {
 }
 
 /** The row of a submission. */
-export function rowOf({ results }: Pick<FolderGrade, 'results'>, name: string): SubmissionResult {
+export function rowOf({ results }: Pick<FolderGrade, 'results'>, name: string): English<SubmissionResult> {
   const found = results.submissions.find((submission) => submission.name === name);
   if (found === undefined) throw new Error(`${name} has no result`);
-  return found;
+  return inEnglish(found);
 }
 
 export function textsInZip(zip: Uint8Array): [name: string, text: string][] {
