@@ -60,10 +60,10 @@ describe('a class as Canvas exports it', () => {
         );
         continue;
       }
-      expect(wanted?.status, `${name}: ${read.message}`).toBe('refused');
-      expect(read.message).toMatch(/^[^\n]+\.$/);
+      expect(wanted?.status, `${name}: ${String(read.message)}`).toBe('refused');
+      expect(String(read.message)).toMatch(/^[^\n]+\.$/);
       // The rest of the message comes from a library and may change.
-      reasons[handin.path.split('_').at(-1) ?? ''] = read.message.slice(0, 70);
+      reasons[handin.path.split('_').at(-1) ?? ''] = String(read.message).slice(0, 70);
     }
     expect(reasons).toMatchInlineSnapshot(`
       {

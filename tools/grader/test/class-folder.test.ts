@@ -4,6 +4,7 @@ import { makeTgz, makeZip } from '../../../test-harness/runner/test/submission/m
 import { readExportNames } from '../src/platforms/export-names.ts';
 import { findSubmissions, type Submission } from '../src/index.ts';
 import { makeLab, makeTest, ScriptedEngine, ToyClass } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 const LAB = makeLab([makeTest('toy/A/one', 10)]);
 const ENTRY = { name: 'toy.ts', content: 'export default 1;' };
@@ -26,7 +27,7 @@ async function contents(): Promise<Record<string, string[] | string>> {
   const found: Record<string, string[] | string> = {};
   for (const { name, handin, problem } of await find()) {
     const read = await engine.readSubmission(handin);
-    found[name] = problem ?? (read.ok ? [...read.sources.files.keys()] : read.message);
+    found[name] = inEnglish(problem ?? (read.ok ? [...read.sources.files.keys()] : read.message));
   }
   return found;
 }
@@ -302,7 +303,7 @@ describe("one student's huge or odd file doesn't stop the class:", () => {
   test.each(['<', '<style'])('typed text that repeats %s', async (tag) => {
     put('Ann Li_55_assignsubmission_file/toy.ts');
     put('Ann Li_55_assignsubmission_onlinetext/onlinetext.html', `See ${tag.repeat(1e6 / tag.length)}`);
-    expect((await find())[0]?.notes).toEqual([expect.stringContaining('Typed text was ignored')]);
+    expect(inEnglish((await find())[0]?.notes)).toEqual([expect.stringContaining('Typed text was ignored')]);
   });
 });
 

@@ -7,6 +7,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { makeTar } from '../../../test-harness/runner/test/submission/make-archive.ts';
 import { mergeCorrection } from '../src/read/download/merge-correction.ts';
 import { findSubmissions } from '../src/read/download/submissions.ts';
+import { inEnglish } from './in-english.ts';
 
 /** A value that isn't text becomes a tarball. */
 type Tree = Readonly<Record<string, string | Readonly<Record<string, string>>>>;
@@ -34,7 +35,9 @@ async function graded(tree: Tree, given = '.'): Promise<Tree | string | undefine
   expect(submissions).toHaveLength(1);
   const [only] = submissions;
   const read = only && (await readSubmission(only.handin));
-  return only?.problem ?? (read?.ok === true ? Object.fromEntries(read.sources.files) : read?.message);
+  return inEnglish(
+    only?.problem ?? (read?.ok === true ? Object.fromEntries(read.sources.files) : read?.message),
+  );
 }
 
 const [OLD, NEW, STORE] = ['package raft // old', 'package raft // new', 'package kvraft // new'];

@@ -93,7 +93,7 @@ test('late days stop a worksheet without emails, until a class list identifies t
     const grading = await makeToyGrading([TOY], moodle.config, moodle.folder, { out });
     const engine = new ScriptedEngine([TOY], () => 'pass');
     const { submissions } = await findSubmissions(engine, [moodle.in('next')], [TOY], [TOY]);
-    return doubtsOnLostDays(grading, matchClass(submissions, grading.roster), out);
+    return doubtsOnLostDays(grading, matchClass(submissions, grading.roster), out).map(String);
   };
   expect(await stopsWith()).toEqual([expect.stringContaining('has no emails')]);
   expect(await stopsWith('people.csv')).toEqual([]);

@@ -36,30 +36,30 @@ describe("Moodle's worksheet, in any language,", () => {
   });
 
   /** Exports into a worksheet with these cells under "Grade can be changed" and "Last modified (grade)". */
-  function exportWith(ofAna: string, ofBo: string): { content: unknown; said: string } {
+  function exportWith(ofAna: string, ofBo: string): { content: unknown; printed: string } {
     const lines = ['a,b,c,d,e,f,g', `P 101,Ana Lima,Ok,,15,${ofAna}`, `P 102,Bo Berg,Ok,,15,${ofBo}`];
     const roster = toy.write('sheet.csv', lines.join('\n'));
     const { content, notes } = exportResults('moodle', { results, roster, overwrite: ['all'], env: {} });
-    return { content, said: notes.join('\n') };
+    return { content, printed: notes.join('\n') };
   }
 
   test("gets no row whose time can't be read", () => {
-    const { content, said } = exportWith('Yes,"الثلاثاء، 6 أكتوبر 2026، 9:15 ص"', 'Yes,-');
+    const { content, printed } = exportWith('Yes,"الثلاثاء، 6 أكتوبر 2026، 9:15 ص"', 'Yes,-');
     expect(content).toBe('a,b,c,d,e,f,g\nP 102,Bo Berg,Ok,15,15,Yes,-\n');
-    expect(said).toMatch(/can't be read: Ana Lima.*\nSwitch Moodle to English/);
+    expect(printed).toMatch(/can't be read: Ana Lima.*\nSwitch Moodle to English/);
   });
 
   test('gets no row that it calls locked in English', () => {
-    const { content, said } = exportWith('No,-', 'Yes,-');
+    const { content, printed } = exportWith('No,-', 'Yes,-');
     expect(content).toBe('a,b,c,d,e,f,g\nP 102,Bo Berg,Ok,15,15,Yes,-\n');
-    expect(said).toContain('locked or overridden in Moodle: Ana Lima');
+    expect(printed).toContain('locked or overridden in Moodle: Ana Lima');
   });
 
   test('leaves locks to Moodle in another language, and the export quotes who differs', () => {
-    const { content, said } = exportWith('Hapana,-', 'Ndiyo,-');
+    const { content, printed } = exportWith('Hapana,-', 'Ndiyo,-');
     expect(content).toMatch(/Ana Lima,Ok,15.*\n.*Bo Berg,Ok,15/);
-    expect(said).toContain('says "Hapana" for Ana Lima (P 101), and "Ndiyo" for the others');
-    expect(exportWith('Ndiyo,-', 'Ndiyo,-').said).not.toContain('Ndiyo');
+    expect(printed).toContain('says "Hapana" for Ana Lima (P 101), and "Ndiyo" for the others');
+    expect(exportWith('Ndiyo,-', 'Ndiyo,-').printed).not.toContain('Ndiyo');
   });
 
   test('is refused if it has a scale', () => {

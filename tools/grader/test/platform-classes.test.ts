@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { findSubmissions, gradeClass, resultsSchema, type SubmissionResult } from '../src/index.ts';
 import { makeLab, makeTest, makeToyGrading, ScriptedEngine } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 import {
   canvasClass,
   githubClass,
@@ -36,7 +37,7 @@ async function grade({ submissions, roster }: PlatformClass): Promise<GradedClas
   const grading = await makeToyGrading([LAB], { roster, late });
   expect(grading.doubts).toEqual([]);
   const { results } = await gradeClass(engine, [LAB], found.submissions, grading, { jobs: 2 });
-  return { rows: resultsSchema.parse(results).submissions, built };
+  return { rows: resultsSchema.parse(inEnglish(results)).submissions, built };
 }
 
 describe.each([

@@ -114,7 +114,7 @@ describe("the term's late days", () => {
       notesOnOutdatedTerm(
         { config: { version: 'lockstep-grading/1', ...dueOn(due) }, folder: toy.folder },
         { days: 3, used: [] },
-      );
+      ).map(String);
     expect(notes(LATE.due)).toEqual([]);
     expect(notes('2026-10-08T12:00:00Z')).toEqual([expect.stringContaining('first has another due date')]);
   });
@@ -176,7 +176,9 @@ test.each([
 ])("a lab's own late policy %j names the class's settings that it drops", async (own, dropped) => {
   const config = { late: { ...LATE, freeDays: 0, lastDay: 7 }, labs: { toy: { late: own } } };
   const { doubts } = await makeToyGrading([TOY], config, toy.folder);
-  expect(doubts.flatMap((doubt) => /don't apply to it: (.*?)\./.exec(doubt)?.[1] ?? [])).toEqual(dropped);
+  expect(doubts.flatMap((doubt) => /don't apply to it: (.*?)\./.exec(String(doubt))?.[1] ?? [])).toEqual(
+    dropped,
+  );
 });
 
 test.each([

@@ -14,7 +14,7 @@ import { upgradeLock } from './migrations/lock-file.ts';
 const VERSION = 'lockstep-lock/2';
 
 /** An assignment takes a few KiB. */
-export const LOCK_LIMIT = { mib: 64, of: 'a lock file' } as const;
+export const LOCK_LIMIT = { mib: 64, name: 'the limit for a lock file' } as const;
 
 const lockSchema = z.object({
   version: z.literal(VERSION),

@@ -1,5 +1,5 @@
 /* A graded class keeps its terms, overrides and extensions, because the settings at hand may be an old copy. */
-import { msg, type Text } from '@lockstep/sentences';
+import { distinctTexts, msg, type Text } from '@lockstep/sentences';
 import type { Grading, Results, ResultsFolder, Submission } from '@lockstep/grader';
 import {
   changedGroups,
@@ -61,9 +61,9 @@ export async function doubtsOnRegrade(regrading: Regrading): Promise<Text[]> {
             is another week's download, grade the right folder.`,
       );
   }
-  // Several labs may raise the same doubt.
-  const distinct = new Map(doubts.map((doubt) => [String(doubt), doubt])).values();
-  return doubts.length === 0 ? [] : [...distinct, 'If you mean these changes, add --confirm-changes.'];
+  return doubts.length === 0
+    ? []
+    : [...distinctTexts(doubts), 'If you mean these changes, add --confirm-changes.'];
 }
 
 function linesOnTerms(results: Results, planned: Pick<Results, 'labs'>): Text[] {

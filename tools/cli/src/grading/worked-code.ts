@@ -1,4 +1,4 @@
-import { MessageError, msg } from '@lockstep/sentences';
+import { isText, MessageError, msg } from '@lockstep/sentences';
 import type { LabPlan } from '@lockstep/grader';
 import type { WorkedCode } from '@lockstep/grader/run/seed-check';
 import { adaptLabToDialect, otherLanguage, testsOf, type Engine } from '@lockstep/runs';
@@ -27,7 +27,7 @@ async function buildExample(engine: Engine, plan: LabPlan): Promise<WorkedCode> 
   const read = await engine.readSubmission({ name: NAME, path: join(REPO_ROOT, 'tools/go/example') });
   if (!read.ok) throw new MessageError(msg`The example in Go can't be read: ${read.message}`);
   const dialect = language.recognize(plan.lab, read.sources, plan.lab.dialect?.edition);
-  if (typeof dialect === 'string') throw new MessageError(msg`The example in Go can't be used: ${dialect}`);
+  if (isText(dialect)) throw new MessageError(msg`The example in Go can't be used: ${dialect}`);
   const lab = adaptLabToDialect(plan.lab, language, dialect, (id) => plan.hidden.has(id));
   const tests = [...testsOf(lab), ...(lab.searched ?? [])].map(({ id }) => id);
   return {

@@ -69,7 +69,7 @@ async function graded(cwd: string, submissions: string): Promise<string> {
   const paths = [join(term.cwd, submissions)];
   try {
     const { grading } = await prepareGrading(paths, term.labs, new ResultsFolder(options.out), options);
-    const warns = grading.notes.some((note) => note.includes('There is no record'));
+    const warns = grading.notes.some((note) => String(note).includes('There is no record'));
     return nameOf(grading.plans[0]?.catalogue.version) + (warns ? ' warns' : '');
   } catch (error) {
     if (error instanceof UsageErrors) return 'stops';

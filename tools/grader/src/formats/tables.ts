@@ -261,7 +261,7 @@ function decoded(file: string, encoding?: string, setting?: string): string {
 }
 
 /** The largest of these files is Gradescope's metadata, which has the output of every attempt. */
-export const TEACHERS_FILE_LIMIT = { mib: 256, of: 'a list or settings' } as const;
+export const TEACHERS_FILE_LIMIT = { mib: 256, name: 'the limit for a list or settings' } as const;
 
 /** Reads one of the teacher's files. Throws {@link GradingError}. */
 export function readBytes(file: string): Buffer {

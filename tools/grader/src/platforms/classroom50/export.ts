@@ -29,7 +29,7 @@ export const classroom50: Exporter = {
 function toClassroom50(input: ExportInput): ExportedFile {
   const { results, env } = input;
   const row = onlyRow(input, 'Classroom 50');
-  const refusal = whyNoScore(row, input.speech);
+  const refusal = whyNoScore(row);
   if (refusal !== undefined) throw new GradingError(refusal);
   if (shortPoints(row.points) > shortPoints(row.possible))
     throw new GradingError(

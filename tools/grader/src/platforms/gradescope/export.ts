@@ -31,7 +31,7 @@ export const gradescope: Exporter = {
 /** Formats one submission's results for Gradescope. A held grade has only a message for the student. */
 function toGradescope(input: ExportInput): ExportedFile {
   const row = onlyRow(input, 'A Gradescope autograder');
-  const why = whyNoScore(row, input.speech);
+  const why = whyNoScore(row);
   if (why === undefined) return { content: withScore(input, row), notes: [] };
   const content = toJson({
     output: visibleLines([NO_SCORE, ...problemsWithUpload(row)].join('\n')),
@@ -93,7 +93,7 @@ function testOf(row: SubmissionResult, test: ReportedTest, maximum: number): obj
   const home = localCommand(row, test);
   const output = explain(row, test) + (home === undefined ? '' : `\n${home.purpose}: ${home.command}`);
   return {
-    name: `${test.id}: ${test.title}`,
+    name: `${test.id}: ${String(test.title)}`,
     score: shortPoints(test.points - test.possible) === 0 ? maximum : shortPoints(test.points),
     max_score: maximum,
     status: test.result?.status === 'pass' ? 'passed' : 'failed',

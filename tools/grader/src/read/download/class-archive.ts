@@ -7,7 +7,10 @@ import { readExportNames } from '../../platforms/export-names.ts';
 import { platformOfMetadata } from '../../platforms/platforms.ts';
 
 /** Node reads no file above 2 GiB in one piece. The same size limits what a class's zip unpacks to. */
-export const CLASS_ZIP_LIMITS = { size: { mib: 2000, of: "a class's zip" }, entries: 1_000_000 } as const;
+export const CLASS_ZIP_LIMITS = {
+  size: { mib: 2000, name: "the limit for a class's zip" },
+  entries: 1_000_000,
+} as const;
 
 /** If the archive is the export of a whole class, returns the platform that made it. */
 export function platformOfArchive(path: string): string | undefined {

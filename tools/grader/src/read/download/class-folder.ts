@@ -238,7 +238,7 @@ function remarksOn(
 }
 
 /** A larger page counts as text, without being read. */
-const TYPED_PAGE_LIMIT = { mib: 1, of: 'a typed answer' } as const;
+const TYPED_PAGE_LIMIT = { mib: 1, name: 'the limit for a typed answer' } as const;
 
 /** True if the student typed anything. The platform adds HTML around the text. */
 function hasText(path: string): boolean {
