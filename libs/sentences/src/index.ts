@@ -5,15 +5,20 @@
  */
 export {
   COUNT_ID,
+  isText,
+  distinctTexts,
   joinTexts,
   LIST_ID,
+  mapText,
   MessageError,
   msg,
+  packText,
   pluralize,
   templateOf,
   textOfError,
+  unpackText,
 } from './messages.ts';
-export type { Text } from './messages.ts';
+export type { PackedText, Text } from './messages.ts';
 export { fill, Sentence, sentences, withPhrase } from './sentences.ts';
 export type { Phrase, Say, Sentences, Translation, Value, ValuesFor, Words } from './sentences.ts';
 export { inVocabulary, reword } from './vocabulary.ts';

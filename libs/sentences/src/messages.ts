@@ -2,10 +2,15 @@
  * A command's messages. Unlike a sentence about a run, a message is written where it's used, and its English template
  * is its id: msg`Wrote ${path}` has the template `Wrote {1}`.
  */
-import { Sentence, type Phrase } from './sentences.ts';
+import { Sentence, type Phrase, type Value } from './sentences.ts';
 
 /** Something to show to a user. A string is a fixed text, or it's the user's own. */
 export type Text = string | Sentence;
+
+/** Tells a text from another kind of result. */
+export function isText(value: unknown): value is Text {
+  return typeof value === 'string' || value instanceof Sentence;
+}
 
 const MESSAGE = 'message/';
 
@@ -34,9 +39,45 @@ export function joinTexts(items: readonly Text[], separator: string): Sentence {
   return new Sentence({ id: LIST_ID, values: { items, separator } }, () => items.join(separator));
 }
 
+/** Removes repetitions. A `Set` can't, because two messages with the same English are different objects. */
+export function distinctTexts(texts: readonly Text[]): Text[] {
+  return [...new Map(texts.map((text) => [String(text), text])).values()];
+}
+
 /** Formats a count with its noun: `1 test`, `2 tests`. */
 export function pluralize(count: number, noun: string): Sentence {
   return new Sentence({ id: COUNT_ID, values: { count, noun } }, `${count} ${noun}${count === 1 ? '' : 's'}`);
+}
+
+/** A text as plain data, for another process or a cache. A `Sentence` would arrive there without its English. */
+export type PackedText = string | { readonly english: string; readonly phrase: Phrase };
+
+/** Turns a text into plain data. */
+export function packText(text: Text): PackedText {
+  return typeof text === 'string'
+    ? text
+    : { english: String(text), phrase: { id: text.id, values: text.values } };
+}
+
+/** The inverse of {@link packText}. */
+export function unpackText(packed: PackedText): Text {
+  return typeof packed === 'string' ? packed : new Sentence(packed.phrase, packed.english);
+}
+
+/** Rewrites a text and keeps it translatable: `change` applies to its English, and to each string among its values. */
+export function mapText(text: Text, change: (part: string) => string): Text {
+  if (typeof text === 'string') return change(text);
+  const mapValue = (value: Value): Value => {
+    if (typeof value === 'string') return change(value);
+    if (typeof value !== 'object') return value;
+    if (!('id' in value)) return value.map(mapValue);
+    return Sentence.isOne(value) ? mapText(value, change) : mapPhrase(value);
+  };
+  const mapPhrase = ({ id, values }: Phrase): Phrase => ({
+    id,
+    values: Object.fromEntries(Object.entries(values).map(([name, value]) => [name, mapValue(value)])),
+  });
+  return new Sentence(mapPhrase(text), () => change(String(text)));
 }
 
 /** An error for a user to read. `message` is the English, and `text` can be translated. */

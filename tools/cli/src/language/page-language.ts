@@ -19,13 +19,14 @@ export function inLanguage(io: Localizer, view: RunView): RunView {
   if (page === undefined) return view;
   const { test, failure, trace, states, phrases, why, notes, commands, links = [] } = view;
   const say = (text: string): string => localize(io, text);
-  const known = new Phrases(phrases).entries([...shownTexts(trace, states, why), ...textsOfFilm(view.film)]);
+  const all = new Phrases(phrases);
+  const known = all.entries([...shownTexts(trace, states, why), ...textsOfFilm(view.film)]);
   return {
     ...view,
     language: { ...page, words: { ...wordsOf(io, known), ...page.words } },
     test: { ...test, title: say(test.title), about: say(test.about) },
     ...(failure && { failure: { ...failure, report: reportIn(io, failure) } }),
-    notes: notes.map(say),
+    notes: notes.map((note) => localize(io, all.of(note))),
     commands: commands.map(({ name, command }) => ({ name: say(name), command })),
     links: links.map(({ text, href }) => ({ text: say(text), href })),
   };

@@ -1,5 +1,7 @@
 import { COUNT_ID, fill, LIST_ID, pluralize, reword, Sentence, templateOf } from '@lockstep/sentences';
 import type { Phrase, Text, Value, Words } from '@lockstep/sentences';
+import { visibleLines } from '@lockstep/test-harness/text';
+import { isPhrase } from '@lockstep/test-harness/trace';
 import type { Localizer } from '../terminal/io.ts';
 import type { Language } from './language.ts';
 import type { Translations } from './translations.ts';
@@ -37,7 +39,19 @@ export function translate(text: Text, language: Language): string {
   if (language === 'en') return String(text);
   const translations = TRANSLATIONS[language];
   if (typeof text === 'string') return translations.texts.get(text) ?? text;
-  return translatePhrase(text, translations) ?? String(text);
+  const translated = isWellFormed(text, MAX_DEPTH) ? translatePhrase(text, translations) : undefined;
+  return translated ?? String(text);
+}
+
+/** Our own messages nest far less deeply. */
+const MAX_DEPTH = 32;
+
+/** A phrase may come from a file, or from the process that runs a submission. */
+function isWellFormed(value: unknown, depth: number): boolean {
+  if (typeof value === 'string' || typeof value === 'number') return true;
+  if (depth === 0) return false;
+  const parts: unknown = isPhrase(value) ? Object.values(value.values) : value;
+  return Array.isArray(parts) && parts.every((part) => isWellFormed(part, depth - 1));
 }
 
 /**
@@ -55,15 +69,19 @@ function translatePhrase(phrase: Phrase, translations: Translations): string | u
   return translateSentence(phrase, translations);
 }
 
+const PLACEHOLDER = /\{(=?)(\d+)\}/g;
+
 /** A template without a translation, such as `{1}: {2}`, still gets its values translated. */
 function translateMessage(
   template: string,
   values: Phrase['values'],
   translations: Translations,
 ): string | undefined {
+  // Nested templates that repeat a value would grow exponentially, and `msg` makes no such template.
+  if (template.matchAll(PLACEHOLDER).some(([, , number], i) => Number(number) !== i + 1)) return undefined;
   let isWhole = true;
-  const translated = translations.texts.get(template) ?? template;
-  const text = translated.replace(/\{(=?)(\d+)\}/g, (_, verbatim: string, number: string) => {
+  const translated = translations.texts.get(template) ?? visibleLines(template);
+  const text = translated.replace(PLACEHOLDER, (_, verbatim: string, number: string) => {
     const value = values[number];
     const part = verbatim !== '' && typeof value === 'string' ? value : translateValue(value, translations);
     isWhole &&= part !== undefined;
@@ -72,11 +90,15 @@ function translateMessage(
   return isWhole ? text : undefined;
 }
 
+/** The separator is repeated for each item, so a long one could make a small phrase fill the memory. */
+const MAX_SEPARATOR = 20;
+
 function translateList(
   { items, separator }: Phrase['values'],
   translations: Translations,
 ): string | undefined {
-  if (!Array.isArray(items) || typeof separator !== 'string') return undefined;
+  if (!Array.isArray(items) || typeof separator !== 'string' || separator.length > MAX_SEPARATOR)
+    return undefined;
   const parts = items.map((item: Value) => translateValue(item, translations));
   return parts.includes(undefined) ? undefined : parts.join(separator);
 }
