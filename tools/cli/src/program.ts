@@ -1,6 +1,6 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { displayWidth, wrap } from '@lockstep/test-harness/text';
-import { Command, Help, InvalidArgumentError, Option } from 'commander';
+import { Command, Help, Option, type Argument } from 'commander';
 import manifest from '../../../package.json' with { type: 'json' };
 import { addAutograder } from './commands/autograder/command.ts';
 import { addBackup } from './commands/backup/command.ts';
@@ -30,10 +30,12 @@ import { addView } from './commands/view/command.ts';
 import { addWorker } from './commands/worker/command.ts';
 import { languageNamed, LANGUAGES, type Language } from './language/language.ts';
 import { lackingCommands } from './system/edition.ts';
+import { notesOn, withTranslatableErrors } from './terminal/commander-texts.ts';
 import { UsageError } from './terminal/exit.ts';
 import { exitHelp } from './terminal/exit-help.ts';
 import { expandHome } from './terminal/home.ts';
 import { localize, type Io } from './terminal/io.ts';
+import { InvalidValue } from './terminal/options.ts';
 
 /** Sets the command's exit status. */
 type Settle = (status: number) => void;
@@ -67,7 +69,7 @@ const GROUPS = [
  * Defines the commands and their options. Each command loads its code only when it runs, which keeps `--help` fast.
  */
 export function makeProgram(io: Io, settle: Settle, lacks = lackingCommands()): Command {
-  const say = (text: string): string => localize(io, text);
+  const say = (text: Text): string => localize(io, text);
   const program = new Command('lockstep')
     .description(
       "Graded labs in distributed systems, in TypeScript or as MIT's 6.5840 in Go. Test your code, debug a " +
@@ -78,7 +80,8 @@ export function makeProgram(io: Io, settle: Settle, lacks = lackingCommands()): 
     .configureOutput({
       writeOut: (text) => io.out(text.replace(/\n$/, '')),
       writeErr: (text) => io.err(text.trimEnd()),
-      outputError: (text, write) => write(translateError(text, say)),
+      // `run` prints the error that Commander then throws, which has a code.
+      outputError: () => undefined,
     })
     .showSuggestionAfterError()
     .version(
@@ -100,18 +103,10 @@ export function makeProgram(io: Io, settle: Settle, lacks = lackingCommands()): 
     for (const add of commands) add(program, io, settle);
   }
   program.commandsGroup('Help:').helpCommand('help [command]', 'Show the help for a command.');
-  for (const command of program.commands.flatMap((command) => [command, ...command.commands]))
-    command.copyInheritedSettings(program);
+  const commands = program.commands.flatMap((command) => [command, ...command.commands]);
+  for (const command of commands) command.copyInheritedSettings(program);
+  for (const { options } of [program, ...commands]) options.forEach(withTranslatableErrors);
   return program;
-}
-
-/** Translates Commander's error message, which may have a suggestion on a second line. */
-function translateError(text: string, say: (text: string) => string): string {
-  const lines = text
-    .replace(/^error: /, '')
-    .trimEnd()
-    .split('\n');
-  return `lockstep: ${lines.map(say).join('\n')}\n`;
 }
 
 /** The help lists our own language tags, but equivalent ones are accepted too. */
@@ -119,19 +114,18 @@ function languageOption(): Option {
   const title = 'the language of the output (default: from LANG or the system)';
   return new Option('--lang <tag>', title).choices(LANGUAGES).argParser((tag): Language => {
     const language = languageNamed(tag);
-    if (language === undefined)
-      throw new InvalidArgumentError(msg`Allowed choices are ${LANGUAGES.join(', ')}.`);
+    if (language === undefined) throw new InvalidValue(msg`Allowed choices are ${LANGUAGES.join(', ')}.`);
     return language;
   });
 }
 
 /** Translates the titles and descriptions in the help, but not the names of commands and options. */
-function helpIn(say: (text: string) => string, lacks: readonly string[]): Partial<Help> {
+function helpIn(say: (text: Text) => string, lacks: readonly string[]): Partial<Help> {
   const help = new Help();
   // Commander's own minimum leaves the options of `test` unwrapped at 60 columns.
   help.minWidthToWrap = 20;
-  const translated = (text: string, description: string): string =>
-    say(description) + translateNotes(text.slice(description.length), say);
+  const describe = (parameter: Option | Argument): string =>
+    say(parameter.description) + say(notesOn(parameter));
   return {
     displayWidth,
     minWidthToWrap: help.minWidthToWrap,
@@ -147,14 +141,7 @@ function helpIn(say: (text: string) => string, lacks: readonly string[]): Partia
     styleSubcommandText: (text) => (text === '[command]' ? say(text) : text),
     commandDescription: (command) => say(help.commandDescription(command)),
     subcommandDescription: (command) => say(help.subcommandDescription(command)),
-    optionDescription: (option) => translated(help.optionDescription(option), option.description),
-    argumentDescription: (argument) => translated(help.argumentDescription(argument), argument.description),
+    optionDescription: describe,
+    argumentDescription: describe,
   };
-}
-
-/** Translates the choices and the default that Commander appends to a description. */
-function translateNotes(notes: string, say: (text: string) => string): string {
-  const [, choices, value] = /^ \((?:choices: (.*?))?(?:, )?(?:default: (.*))?\)$/.exec(notes) ?? [];
-  if (choices === undefined) return value === undefined ? notes : say(` (default: ${value})`);
-  return say(value === undefined ? ` (choices: ${choices})` : msg` (choices: ${choices}, default: ${value})`);
 }

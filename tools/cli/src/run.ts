@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError } from '@lockstep/sentences';
 import { firstError, messageOf, SizeLimitError, RefusedOutput } from '@lockstep/files';
 import { visibleText } from '@lockstep/test-harness/text';
 import { CommanderError } from 'commander';
@@ -14,6 +14,7 @@ import { fitted } from './terminal/fitted.ts';
 import { InternalError, writeErrorDetails } from './terminal/internal-error.ts';
 import { localize, type Io } from './terminal/io.ts';
 import { listHint } from './terminal/list-hint.ts';
+import { InvalidOption, linesOfError } from './terminal/commander-texts.ts';
 
 /** Runs one command and returns its exit status. Never rejects, and never prints a stack trace of Lockstep. */
 export async function run(args: readonly string[], given: Io): Promise<number> {
@@ -32,9 +33,9 @@ export async function run(args: readonly string[], given: Io): Promise<number> {
   }
   brokenLabs.clear();
   // A test that ran has said this in place of the due date. A teacher runs other commands in the course's folder.
-  const isSaid = args.includes('test') && status !== EXIT.usage;
+  const isReported = args.includes('test') && status !== EXIT.usage;
   const outdated = isStudentEdition() || args.includes('submit') ? outdatedInstallation() : undefined;
-  if (outdated !== undefined && !isSaid) io.err(io.errColors.yellow(localize(io, outdated)));
+  if (outdated !== undefined && !isReported) io.err(io.errColors.yellow(localize(io, outdated)));
   return status;
 }
 
@@ -73,17 +74,16 @@ function unusablePath(error: unknown, args: readonly string[]): UsageError | und
 }
 
 function statusFor(error: unknown, io: Io): number {
-  // Commander has already printed its help or its error.
-  if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
+  if (error instanceof CommanderError || error instanceof InvalidOption) return statusOfParsing(error, io);
   if (comesFromFullDisk(error)) {
     io.err(`lockstep: ${localize(io, FULL_DISK)}`);
     return EXIT.usage;
   }
   if (error instanceof SizeLimitError || error instanceof RefusedOutput)
-    return statusFor(new UsageError(error.message), io);
+    return statusFor(new UsageError(textOfError(error)), io);
   if (error instanceof UsageError) {
     const texts = error instanceof UsageErrors ? error.lines : [error.text];
-    const [first = '', ...rest] = texts.map((text) => visibleText(localize(io, text)));
+    const [first = '', ...rest] = texts.map((text) => localize(io, text));
     io.err(fitted(io, `lockstep: ${first}`));
     for (const line of rest) io.err(fitted(io, line));
     return EXIT.usage;
@@ -99,6 +99,12 @@ function statusFor(error: unknown, io: Io): number {
   const where = file === undefined ? '' : ` The details are in ${file}; please report them.`;
   io.err(`lockstep: ${message}${where}`);
   return EXIT.fault;
+}
+
+function statusOfParsing(error: CommanderError | InvalidOption, io: Io): number {
+  const lines = error instanceof CommanderError ? linesOfError(error) : [error.text];
+  if (lines.length > 0) io.err(`lockstep: ${lines.map((line) => localize(io, line)).join('\n')}`);
+  return error instanceof CommanderError && error.exitCode === 0 ? EXIT.ok : EXIT.usage;
 }
 
 function describeFault(error: unknown): [message: string, details: string] {

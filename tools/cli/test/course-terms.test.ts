@@ -42,7 +42,7 @@ const read = readGradingConfig(join(folder, 'grading.yaml'));
 const terms = (await termsOf(read, [raft, kv])).get('raft');
 
 function handout(lab: LabInfo, given?: CourseTerms, references: string[] = [], name = 'README.md'): string {
-  const setting = { labs, references, lacks, terms: given, say: (text: string) => text };
+  const setting = { labs, references, lacks, terms: given, say: String };
   return unmarked(courseHandout(readFileSync(join(lab.folder, name), 'utf8'), lab, setting));
 }
 

@@ -159,10 +159,10 @@ describe('tests in a work folder', () => {
       'empty.lockstep.ts': "import './helper.lockstep.ts';",
       'helper.lockstep.ts': 'export {};',
     });
-    const said: string[] = [];
+    const announced: string[] = [];
     const [lab] = (await discoverLabs('kv')).filter(({ id }) => id === 'kv') as [LabInfo];
-    await loadOwnTests(lab, join(cwd, 'kv'), {}, (sentence) => said.push(sentence));
-    expect(said).toEqual([
+    await loadOwnTests(lab, join(cwd, 'kv'), {}, (sentence) => announced.push(String(sentence)));
+    expect(announced).toEqual([
       expect.stringContaining("a.lockstep (1).ts don't run"),
       expect.stringContaining("b.test.ts don't run"),
       expect.stringContaining('empty.lockstep.ts declares no test'),

@@ -8,7 +8,7 @@ import {
   type ReadOutcome,
 } from '@lockstep/test-harness/runner';
 import { basename } from 'node:path';
-import { withPaths } from './cited-files.ts';
+import { messageWithPaths } from './cited-files.ts';
 
 /** Reads the user's code for a lab. Like the grader, it searches an archive and ignores the entry's letter case. */
 export async function readWork(path: string, lab: LabInfo, wanted?: RegExp): Promise<ReadOutcome> {
@@ -31,5 +31,5 @@ export async function buildWork(
   const read = await readWork(path, lab);
   if (!read.ok) return read;
   const built = await buildSources(read.sources, lab, options);
-  return built.ok ? built : { ...built, message: withPaths(built.message, [path]) };
+  return built.ok ? built : { ...built, message: messageWithPaths(built.message, [path]) };
 }

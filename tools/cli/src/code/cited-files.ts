@@ -2,6 +2,7 @@
  * Failures and build errors name a file relative to its submission, as in `raft.ts:12`. That name is the same on every
  * machine, so files and grades store it. The terminal prints a path instead, which an editor can open.
  */
+import { mapText, type Text } from '@lockstep/sentences';
 import { isIgnored } from '@lockstep/test-harness/load';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { existsSync, readdirSync, type Dirent } from 'node:fs';
@@ -60,4 +61,9 @@ export function withPaths(text: string, folders: readonly string[]): string {
     const path = findCitedFile(name, folders);
     return path === undefined ? whole : before + shortPath(path);
   });
+}
+
+/** Like {@link withPaths}, for a message that is yet to be translated. */
+export function messageWithPaths(text: Text, folders: readonly string[]): Text {
+  return mapText(text, (part) => withPaths(part, folders));
 }

@@ -1,5 +1,6 @@
 import type { Code, RunClusterOptions } from '@lockstep/cluster';
 import type { LoadedImplementation } from '@lockstep/runs';
+import { msg } from '@lockstep/sentences';
 import { visibleText } from '@lockstep/test-harness/text';
 import { localize, type Io } from '../terminal/io.ts';
 
@@ -19,7 +20,7 @@ export function describeCode(io: Io, code: Readonly<Record<string, Code>>): stri
     ([id, { bundle, source }]) =>
       `${id} = ${visibleText(source.startsWith('reference of ') ? source : bundle.name)}`,
   );
-  return localize(io, `code: ${layers.join(', ')}`);
+  return localize(io, msg`code: ${layers.join(', ')}`);
 }
 
 /** Converts an implementation and its lower layers to the format that `runCluster` expects. */

@@ -1,5 +1,5 @@
-import { msg } from '@lockstep/sentences';
-import { messageOf, SizeLimitError, readLimited } from '@lockstep/files';
+import { msg, textOfError, type Text } from '@lockstep/sentences';
+import { SizeLimitError, readLimited } from '@lockstep/files';
 import type { Bundle } from '@lockstep/test-harness/runner';
 import {
   NotAFailureFile,
@@ -20,11 +20,11 @@ export function readFailure(file: string): Failure {
   try {
     text = readLimited(resolve(file), RUN_FILE_LIMITS.size).toString();
   } catch (error) {
-    if (error instanceof SizeLimitError) throw new UsageError(error.message);
+    if (error instanceof SizeLimitError) throw new UsageError(textOfError(error));
     throw new UsageError(msg`Can't read ${file}. Check that the file exists.`);
   }
   try {
-    return parseFailure(text);
+    return parseFailure(text, file);
   } catch (error) {
     const besidePage = file.replace(/\.html$/, '.json');
     if (besidePage !== file && existsSync(besidePage))
@@ -36,8 +36,7 @@ export function readFailure(file: string): Failure {
         msg`${file} is a page, so open it in a browser. To repeat a run of simulate(), run its test with
             LOCKSTEP_SEED.`,
       );
-    const why: string = `${file} ${messageOf(error)}.`;
-    if (error instanceof NotAFailureFile) throw new UsageError(why);
+    if (error instanceof NotAFailureFile) throw new UsageError(error.text);
     throw error;
   }
 }
@@ -171,11 +170,11 @@ export function isCodeThatFailed(failure: Failure, now: Context, bundle?: Bundle
 }
 
 /** Lists what has changed since the failure was recorded. If nothing has, the replay must be identical. */
-export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): string[] {
+export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): Text[] {
   // Our references may have changed too, but that isn't the user's doing.
   if (failure.lockstepVersion !== now.lockstepVersion && isCodeThatFailed(failure, now, bundle))
     return [otherVersion(failure, now)];
-  const changed: string[] = [];
+  const changed: Text[] = [];
   if (!hasSameEnv(failure, now))
     changed.push('The failure was recorded with other values for --env, so runs may differ.');
   if (hasOtherCode(failure, now, bundle)) {
@@ -216,9 +215,9 @@ export function whatChanged(failure: Failure, now: Context, bundle?: Bundle): st
   return changed;
 }
 
-function otherVersion({ lockstepVersion: then }: Failure, { lockstepVersion: now }: Context): string {
+function otherVersion({ lockstepVersion: then }: Failure, { lockstepVersion: now }: Context): Text {
   if (then === null) return 'An earlier version of Lockstep recorded the failure, so runs may differ.';
-  return `The failure was recorded with Lockstep ${then} and this is ${now}, so runs may differ.`;
+  return msg`The failure was recorded with Lockstep ${then} and this is ${String(now)}, so runs may differ.`;
 }
 
 /** The part of a failure file that identifies the code and the suite. */

@@ -1,4 +1,5 @@
 import { engine, jobBase, runMany, type LoadedImplementation } from '@lockstep/runs';
+import { msg, type Text } from '@lockstep/sentences';
 import { STRICT_CHECKS } from '../../../../test-harness/simulator/src/suite/check-log.ts';
 
 /**
@@ -8,7 +9,7 @@ import { STRICT_CHECKS } from '../../../../test-harness/simulator/src/suite/chec
 export async function notesOnChecks(
   reference: LoadedImplementation,
   tests: readonly string[],
-): Promise<string[]> {
+): Promise<Text[]> {
   if (tests.length === 0) return [];
   const base = jobBase(reference);
   const strict = await runMany(
@@ -34,6 +35,6 @@ export async function notesOnChecks(
     .filter(({ test }) => rows.some((row) => row.test === test && row.verdict.status === 'pass'))
     .map(
       ({ test, message, place }) =>
-        `The hidden test ${test}${place === undefined ? '' : ` (${place})`} may pass without checking: ${message}`,
+        msg`The hidden test ${place === undefined ? test : `${test} (${place})`} may pass without checking: ${message}`,
     );
 }

@@ -36,12 +36,13 @@ export async function loadLayers(
   options: LayerOptions,
 ): Promise<Record<string, LoadedLayer>> {
   for (const choice of options.with ?? []) readChoice(lab, choice);
-  const shelf = new ReferenceCache(engine, labs);
+  const references = new ReferenceCache(engine, labs);
   const layers: Record<string, LoadedLayer> = {};
   for (const id of lab.layers) {
-    const layer = await loadLayer(shelf, labs, lab, id, options);
+    const layer = await loadLayer(references, labs, lab, id, options);
     // Some tests need optional methods that only the reference may have.
-    const reference = (layer.path ?? layer.lab) === undefined ? undefined : await shelf.bundleIfThere(id);
+    const reference =
+      (layer.path ?? layer.lab) === undefined ? undefined : await references.bundleIfThere(id);
     layers[id] = { ...layer, ...(reference && { reference }) };
   }
   return layers;
@@ -129,7 +130,7 @@ export function labOfLayer(labs: readonly LabInfo[], below: LabInfo, path: strin
 }
 
 async function loadLayer(
-  shelf: ReferenceCache,
+  references: ReferenceCache,
   labs: readonly LabInfo[],
   lab: LabInfo,
   id: string,
@@ -142,7 +143,7 @@ async function loadLayer(
   const ours = choice === 'reference' ? findLayer(labs, id) : named;
   if (ours === undefined) return loadFolder(labOfLayer(labs, below, choice), choice, options);
   if (!hasReference(ours)) return loadFolder(ours, ownWork(ours), options);
-  return { bundle: await shelf.bundle(ours.id), ...(ours.id !== id && { lab: ours.id }) };
+  return { bundle: await references.bundle(ours.id), ...(ours.id !== id && { lab: ours.id }) };
 }
 
 /** @param written the lab that the folder was written for. */

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { listSuites, type LoadedImplementation, type Source } from '@lockstep/runs';
 import { readBug } from '@lockstep/test-harness/load';
 import {
@@ -42,7 +42,7 @@ export async function loadImplementation(
   labs: readonly LabInfo[],
   lab: LabInfo,
   options: ImplementationOptions,
-): Promise<LoadedImplementation & { readonly found?: readonly string[] }> {
+): Promise<LoadedImplementation & { readonly found?: readonly Text[] }> {
   if (options.impl !== undefined && options.patch !== undefined) {
     throw new UsageError("--patch changes the reference, so you can't combine it with --impl.");
   }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { isText, mapText, msg, textOfError, type Text } from '@lockstep/sentences';
 import { isGoWorkFolder, adaptLabToDialect, languageOf, type LoadedImplementation } from '@lockstep/runs';
 import { ARCHIVE_NAME, type Sources } from '@lockstep/test-harness/load';
 import {
@@ -19,22 +19,22 @@ import { scoringOf, withHidden, withoutHidden } from '../labs/course-scoring.ts'
 import { BrokenWork, UsageError } from '../terminal/exit.ts';
 import type { Io } from '../terminal/io.ts';
 import { withStatusMessage } from '../terminal/progress.ts';
-import { withPaths } from './cited-files.ts';
+import { messageWithPaths } from './cited-files.ts';
 import { withModule } from './own-work.ts';
 
 /** A submission in another language, ready to run. */
 export interface OtherLanguage extends Pick<LoadedImplementation, 'lab' | 'bundle'> {
   readonly sources: Sources;
   /** Sentences about what was recognized, unless they were announced. */
-  readonly found: readonly string[];
+  readonly found: readonly Text[];
 }
 
 /** What a command can ask of {@link loadOtherLanguage}. */
 export interface LanguageOptions {
   /** Prints what was recognized before the compiler starts, which can take a while. */
-  readonly announce?: (sentence: string) => void;
+  readonly announce?: (sentence: Text) => void;
   /** Gets only the sentences about slow steps of the build. Default: `announce`. */
-  readonly announceBuild?: ((sentence: string) => void) | undefined;
+  readonly announceBuild?: ((sentence: Text) => void) | undefined;
   /** Shows the compiler's progress. */
   readonly io?: Io;
   /** Vendors other modules, and then builds only from the submission's files, as the grader does. */
@@ -90,7 +90,7 @@ export async function loadOtherLanguage(
   try {
     const { goEdition, hiddenByPart = {} } = scoringOf(lab);
     const dialect = language.recognize(lab, read.sources, goYear ?? goEdition);
-    if (typeof dialect === 'string') throw new BrokenWork(dialect);
+    if (isText(dialect)) throw new BrokenWork(dialect);
     if (goYear === undefined && goEdition !== undefined && dialect.edition !== goEdition)
       throw new BrokenWork(
         msg`The code is for MIT's labs of ${dialect.edition}, but your course grades those of ${goEdition}.`,
@@ -99,8 +99,9 @@ export async function loadOtherLanguage(
       relative(path, path === resolve(impl) ? '.' : impl),
       language.ownFiles(lab, read.sources),
     );
-    const found = [...language.describe(dialect, read.sources), ...language.warnings(read.sources, lab)];
-    for (const sentence of found) announce?.(visibleText(sentence));
+    const notes = [...language.describe(dialect, read.sources), ...language.warnings(read.sources, lab)];
+    const found = notes.map((note) => mapText(note, visibleText));
+    for (const sentence of found) announce?.(sentence);
     const own = new Set(testIds(lab));
     const courseTests = language.courseTests?.(lab, dialect, read.sources);
     const adapted = withoutHidden(
@@ -116,16 +117,15 @@ export async function loadOtherLanguage(
     const sources = (isForGrader && language.vendored?.(read.sources)) || read.sources;
     const building = language.build(sources, { ...lab, dialect }, options);
     const built = await (io === undefined ? building : withStatusMessage(io, 'compiling', building));
-    if (!built.ok)
-      throw Object.assign(new BrokenWork(''), { message: visibleLines(withPaths(built.message, [path])) });
+    if (!built.ok) throw new BrokenWork(messageWithPaths(built.message, [path]), visibleLines);
     return {
       lab: adapted,
       bundle: built.bundle,
       sources,
-      found: announce === undefined ? found.map((sentence) => visibleText(sentence)) : [],
+      found: announce === undefined ? found : [],
     };
   } catch (error) {
-    throw error instanceof MissingCompiler ? new UsageError(error.message) : error;
+    throw error instanceof MissingCompiler ? new UsageError(textOfError(error)) : error;
   }
 }
 

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { mapText, msg, type Text } from '@lockstep/sentences';
 import { writeWhole } from '@lockstep/files';
 import { workFolder } from '@lockstep/runs';
 import { ARCHIVE_NAME, digestSources, isIgnored, SOURCE_OR_TEST } from '@lockstep/test-harness/load';
@@ -33,7 +33,7 @@ export async function loadOwnTests(
   lab: LabInfo,
   impl: string,
   choice: TestChoice & { readonly trust?: true | undefined },
-  announce?: (sentence: string) => void,
+  announce?: (sentence: Text) => void,
 ): Promise<OwnTests | undefined> {
   if (!mayChooseOwn(lab, choice)) return undefined;
   const isArchive = ARCHIVE_NAME.test(impl) && !existsSync(join(impl, lab.entry));
@@ -47,11 +47,11 @@ export async function loadOwnTests(
     return undefined;
   }
   const files = filesIn(resolve(folder)).filter(isOwnTest);
-  for (const sentence of idleTestsIn(resolve(folder), files)) announce?.(visibleText(sentence));
+  for (const sentence of idleTestsIn(resolve(folder), files)) announce?.(mapText(sentence, visibleText));
   if (files.length === 0) return undefined;
   await refuseOutsideImports(lab, resolve(folder), files);
   const whole = await loadSuites(lab, files).catch((error: unknown): never => {
-    throw error instanceof UsageError ? new BrokenWork(error.message) : error;
+    throw error instanceof UsageError ? new BrokenWork(error.text) : error;
   });
   const part = whole.parts.find(({ id }) => id === OWN_PART);
   const own = part?.tests.map(({ id }) => id) ?? [];
@@ -96,7 +96,7 @@ function mayChooseOwn(lab: LabInfo, { part, pattern }: TestChoice): boolean {
 }
 
 /** Names the files that look like tests, but from which no test will run. */
-function idleTestsIn(folder: string, loaded: readonly string[]): string[] {
+function idleTestsIn(folder: string, loaded: readonly string[]): Text[] {
   const importsOf = (path: string): string[] =>
     [...readText(path).matchAll(/['"](\.[^'"]*?)(?:\.[jt]s)?['"]/g)].map(([, name]) =>
       resolve(path, '..', `${name}.ts`),

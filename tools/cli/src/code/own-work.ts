@@ -150,10 +150,9 @@ export function ownWork(lab: LabInfo, option = '--impl'): string {
       msg`There is no Go code here or in src. Copy MIT's skeleton into the course's folder as src, or use
           ${option} to name another folder.`,
     );
-  throw new UsageError(
-    `There is no ${lab.entry} here, in ${workFolder(lab)} or in src. Run "${ownCommand()} new ${lab.id}" ` +
-      `to create one, or use ${option} to name another folder.`,
-  );
+  const command = `${ownCommand()} new ${lab.id}`;
+  throw new UsageError(msg`There is no ${lab.entry} here, in ${workFolder(lab)} or in src. Run "${command}"
+      to create one, or use ${option} to name another folder.`);
 }
 
 /**

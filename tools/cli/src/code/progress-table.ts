@@ -2,12 +2,14 @@
 import type { Progress, Score, StepState } from '@lockstep/handouts/progress';
 import { isOptional, type Step } from '@lockstep/handouts/steps';
 import { sum } from '@lockstep/runs';
-import type { LabInfo } from '@lockstep/test-harness/runner';
+import { msg, type Text } from '@lockstep/sentences';
+import type { LabInfo, PartInfo } from '@lockstep/test-harness/runner';
 import { wrap } from '@lockstep/test-harness/text';
-import { allTests } from '../labs/choose.ts';
+import { allTests, FIRST_STEPS } from '../labs/choose.ts';
 import { localize, type Io } from '../terminal/io.ts';
 import { formatPoints, outOf, renderTable } from '../terminal/table.ts';
 import { plannedSteps } from './progress.ts';
+import { sentencesOf } from '../labs/course-scoring.ts';
 
 /** What the other columns take, at most. */
 const BESIDE_TITLE = 24;
@@ -28,14 +30,14 @@ export function showStepTable(io: Io, lab: LabInfo, progress: Progress | undefin
     { title: localize(io, 'what') },
   ];
   io.out(`${io.colors.bold(lab.id)}  ${localize(io, lab.title)}`);
-  for (const sentence of lab.course?.summary ?? []) io.out(localize(io, sentence));
+  for (const sentence of sentencesOf(lab.course, 'summary')) io.out(localize(io, sentence));
   io.out(`${renderTable(io, columns, rows)}\n`);
 }
 
 function partRow(io: Io, lab: LabInfo, id: string): string[] | undefined {
   const part = [lab.firstSteps, ...lab.parts].find((one) => one?.id === id);
   if (part === undefined) return undefined;
-  const title = titleOf(io, localize(io, `Part ${id}: ${part.title}`), BESIDE_TITLE);
+  const title = titleOf(io, localize(io, partTitle(part)), BESIDE_TITLE);
   return ['', '', '', title.split('\n').map(io.colors.bold).join('\n')];
 }
 
@@ -45,7 +47,7 @@ function stepRow(io: Io, lab: LabInfo, step: Step, progress: Progress | undefine
   const score = progress && { points: sum(earned.map(({ points }) => points)) };
   const state = progress?.steps.get(step.id)?.state;
   const mark = step.id === progress?.next ? marksOf(io).next : markOf(io, state);
-  const title = isOptional(step) ? localize(io, `${step.title} (optional)`) : step.title;
+  const title = isOptional(step) ? localize(io, msg`${step.title} (optional)`) : step.title;
   const possible = sum(tests.map(({ points }) => points));
   return [mark, step.id, pointsOf(io, score, possible), titleOf(io, title, BESIDE_TITLE)];
 }
@@ -77,4 +79,9 @@ export function reachedOf(io: Io, reached: number | undefined, all: number): str
 /** Wraps a title to the room that the other columns leave on a terminal. */
 export function titleOf(io: Io, title: string, beside: number): string {
   return io.isTerminal === true ? wrap(title, Math.max(io.columns - beside, NARROWEST)).join('\n') : title;
+}
+
+/** Returns a part's heading. Chinese words part 0 differently. */
+export function partTitle({ id, title }: Pick<PartInfo, 'id' | 'title'>): Text {
+  return id === FIRST_STEPS ? msg`Part 0: ${title}` : msg`Part ${id}: ${title}`;
 }

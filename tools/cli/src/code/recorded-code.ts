@@ -54,15 +54,16 @@ export async function loadRecorded(
   file: string,
 ): Promise<LoadedImplementation> {
   const suites = findSuites(failure, file, testIds(lab)).map((path) => resolve(path));
-  const shelf = new ReferenceCache(engine, labs);
+  const references = new ReferenceCache(engine, labs);
   const layers: Record<string, LoadedImplementation['layers'][string]> = {};
   for (const [id, { path, lab: other, hash }] of Object.entries(failure.layers)) {
-    const reference = await shelf.bundleIfThere(id);
+    const reference = await references.bundleIfThere(id);
     const spare = reference === undefined ? {} : { reference };
     if (path !== undefined)
       layers[id] = { bundle: readCode(file, hash), path: pathFromHere(path, file), ...spare };
-    else if (other !== undefined) layers[id] = { bundle: await shelf.bundle(other), lab: other, ...spare };
-    else layers[id] = { bundle: await shelf.bundle(id) };
+    else if (other !== undefined)
+      layers[id] = { bundle: await references.bundle(other), lab: other, ...spare };
+    else layers[id] = { bundle: await references.bundle(id) };
   }
   const bundle = await readRunnable(file, failure.implementation.hash, failure);
   const [whole, { dialect, source }] = [await loadSuites(lab, suites), failure];

@@ -24,10 +24,10 @@ export async function findStartedLabs(
   const inFolders = new Map(labs.flatMap((lab) => ownFolder(lab, impl).map((folder) => [lab, folder])));
   const inWhole = inFolders.size === 0 || isGoWorkFolder(impl) ? await begunInWhole(labs, impl) : [];
   const begun = labs.flatMap((lab) => (inFolders.has(lab) ? lab : inWhole.filter(({ id }) => id === lab.id)));
-  if (begun.length === 0)
-    throw new UsageError(
-      `No lab in ${impl} has been begun. To test one anyway, name it: ${ownCommand()} test LAB --impl FOLDER`,
-    );
+  if (begun.length === 0) {
+    const command = `${ownCommand()} test LAB --impl FOLDER`;
+    throw new UsageError(msg`No lab in ${impl} has been begun. To test one anyway, name it: ${command}`);
+  }
   const chosen = begun.filter((lab) => hasChosenTest(lab, choice));
   // If no lab has such a test, the first one says so later.
   return new Map((chosen.length > 0 ? chosen : begun).map((lab) => [lab.id, inFolders.get(lab) ?? impl]));

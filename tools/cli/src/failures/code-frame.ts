@@ -1,5 +1,4 @@
-import { msg } from '@lockstep/sentences';
-import type { Value } from '@lockstep/sentences';
+import { msg, type Text, type Value } from '@lockstep/sentences';
 import { formatMs } from '@lockstep/test-harness/text';
 import {
   displayWidth,
@@ -28,7 +27,7 @@ const OFFSETS = [-3, -2, -1, 0, 1];
 
 /** The line that did the wrong thing. */
 interface Culprit {
-  readonly heading: string;
+  readonly heading: Text;
   readonly line: number;
   readonly callers: readonly number[];
 }
@@ -164,7 +163,7 @@ function framesIn(value: Value): string[] {
     : framesIn(Object.values(value.values));
 }
 
-function headingOf({ kind }: Action, node: string, at: string): string {
+function headingOf({ kind }: Action, node: string, at: string): Text {
   switch (kind) {
     case 'reply':
       return msg`${node}'s handler at ${at} returned here:`;

@@ -13,7 +13,7 @@ import { localize, type Io } from '../terminal/io.ts';
 import { suggest } from '../terminal/nearest.ts';
 import { ownCommand } from '../terminal/shell.ts';
 import { renderTable } from '../terminal/table.ts';
-import { replayCommand } from './failure-view.ts';
+import { commandFor } from './failure-view.ts';
 import { showWhy, withNames } from './listing.ts';
 import { drawOperations } from './operations.ts';
 import { runRecorded } from './run-again.ts';
@@ -58,7 +58,8 @@ function list(io: Io, labs: readonly LabInfo[]): void {
     ),
   );
   io.out('');
-  io.out(localize(io, `Each takes a few seconds: ${ownCommand()} demo ${demos[0]?.name ?? ''}`));
+  const command = `${ownCommand()} demo ${demos[0]?.name ?? ''}`;
+  io.out(localize(io, msg`Each takes a few seconds: ${command}`));
 }
 
 async function run(io: Io, chosen: Demo, signal: AbortSignal): Promise<number> {
@@ -84,7 +85,7 @@ async function run(io: Io, chosen: Demo, signal: AbortSignal): Promise<number> {
   showPicture(io, chosen, row, failure);
   showMoral(io, chosen, sound);
   if (written?.file === undefined) return EXIT.ok;
-  const change = `${replayCommand(io, written.file).replace(' replay ', ' view ')} --serve`;
+  const change = `${commandFor(io, 'view', written.file, {})} --serve`;
   io.out(`  ${localize(io, msg`The whole run, as a page: ${io.colors.bold(written.page ?? '')}`)}`);
   io.out(`  ${localize(io, msg`To experiment with it: ${change}`)}`);
   return EXIT.ok;

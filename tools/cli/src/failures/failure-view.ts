@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { formatMs } from '@lockstep/test-harness/text';
 import {
   describeFailure,
@@ -89,7 +90,7 @@ export function showFailure(given: Io, failure: Failure, options: FailureViewOpt
   const main = whole.rows.filter(({ isMinor }) => isMinor !== true);
   const report = isShort ? { ...whole, rows: main } : whole;
   const io = withNames(given, seed);
-  const title = `${localize(given, `${test.id}, seed ${visibleText(seed)}: `)}${report.name}`;
+  const title = `${localize(given, msg`${test.id}, seed ${visibleText(seed)}: `)}${report.name}`;
   for (const [i, line] of wrap(title, io.columns - 2).entries())
     io.out(io.colors.bold(io.colors.red(`${i === 0 ? '✗' : ' '} ${line}`)));
   io.out('');

@@ -159,7 +159,7 @@ export function showWindow(
   }
   const down = downAt(trace, window, options.nodes);
   const isDown = down.length === 0 ? '' : localize(io, msg` (down at first: ${down.join(', ')})`);
-  io.out(`  ${localize(io, `${stretch}${isDown}: `).trimEnd()}`);
+  io.out(`  ${localize(io, msg`${stretch + isDown}: `).trimEnd()}`);
   showLines(io, lines);
   const remarks =
     code === undefined
@@ -252,17 +252,16 @@ export function describeWindow(io: Io, { fromMs, toMs }: Window): string {
   return localize(
     io,
     Number.isFinite(toMs)
-      ? (msg`From ${milliseconds(fromMs)} to ${milliseconds(toMs)}` as const)
-      : (msg`From ${milliseconds(fromMs)} to the end` as const),
+      ? msg`From ${milliseconds(fromMs)} to ${milliseconds(toMs)}`
+      : msg`From ${milliseconds(fromMs)} to the end`,
   );
 }
 
 /** The recording of a very long run lacks its first events. This says so if the window has some of them. */
 export function showMissingStart(io: Io, [first]: readonly TraceEvent[], { fromMs }: Window): void {
   if (first === undefined || first.sequence <= 1 || first.atUs / 1000 < fromMs) return;
-  io.out(
-    `  ${localize(io, msg`The run is too long to keep whole, so its recording begins at ${formatMs(first.atUs / 1000)}.`)}`,
-  );
+  const start = formatMs(first.atUs / 1000);
+  io.out(`  ${localize(io, msg`The run is too long to keep whole, so its recording begins at ${start}.`)}`);
 }
 
 /** Formats a time in ms, the unit of the timeline's first column. */

@@ -77,7 +77,7 @@ async function loadIfAvailable(
     if (!(error instanceof UsageError) || choice.rerun === true) throw error;
     if (error instanceof BrokenWork && isEditing) throw error;
     if (!(error instanceof MissingTest) && isAboutOptions(failure, choice)) throw error;
-    io.err(localize(io, error.message));
+    io.err(localize(io, error.text));
     // A file without events has little to show.
     const canRecord = !(error instanceof MissingTest) && awaitsRecording(failure) && choice.recorded !== true;
     if (!canRecord || !(await hasSavedCode(failure, file))) return undefined;

@@ -1,4 +1,4 @@
-import type { Sentence } from '@lockstep/sentences';
+import type { Text } from '@lockstep/sentences';
 import {
   displayWidth,
   fit,
@@ -10,7 +10,7 @@ import {
 /** A period of time: a client's operation, or a network partition. */
 interface Span {
   readonly who: string;
-  readonly what: string | Sentence;
+  readonly what: Text;
   readonly fromUs: number;
   /** Absent if it hasn't ended. */
   readonly toUs?: number;
@@ -21,7 +21,7 @@ export interface Canvas {
   readonly columns: number;
   readonly ascii: boolean;
   /** Translates a label, and gives its values the names that reports use. */
-  readonly say: (text: string | Sentence) => string;
+  readonly say: (text: Text) => string;
 }
 
 const LABEL_SHARE = 0.45;
@@ -67,7 +67,8 @@ function operationsOf(trace: readonly TraceEvent[], states: readonly StateChange
     if (span === undefined) begun.set(name, { who: node, what: value ?? '', fromUs: atUs });
     else if (value === null) {
       const answer = trace.find(
-        ({ kind, parent, text }) => kind === 'observe' && parent === sequence && !text.startsWith('calls '),
+        ({ kind, parent, phrase }) =>
+          kind === 'observe' && parent === sequence && phrase?.id !== 'trace/calls',
       );
       begun.set(name, {
         ...span,
@@ -82,16 +83,16 @@ function operationsOf(trace: readonly TraceEvent[], states: readonly StateChange
 /** Finds the periods during which the network was partitioned. */
 function cutsOf(trace: readonly TraceEvent[]): Span[] {
   const spans: Span[] = [];
-  for (const { kind, atUs, text } of trace) {
+  for (const { kind, atUs, phrase } of trace) {
     if (kind !== 'fault') continue;
     const last = spans.at(-1);
     const isOpen = last !== undefined && last.toUs === undefined;
-    if (text.startsWith('cut') && !isOpen) {
+    if (phrase?.id === 'trace/cut' && !isOpen) {
       // If the network heals and is cut again at the same instant, that's one partition.
       const fromUs = last?.toUs === atUs ? (spans.pop()?.fromUs ?? atUs) : atUs;
       spans.push({ who: '', what: 'the network is cut', fromUs });
     }
-    if (text.startsWith('heal') && isOpen) spans.splice(-1, 1, { ...last, toUs: atUs });
+    if (phrase?.id === 'trace/heal' && isOpen) spans.splice(-1, 1, { ...last, toUs: atUs });
   }
   return spans;
 }

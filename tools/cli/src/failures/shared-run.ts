@@ -8,7 +8,7 @@ import { decodeLossy } from '@lockstep/test-harness/decode';
 import { digestSources, INGEST_LIMITS } from '@lockstep/test-harness/load';
 import { buildSources, hasReference, type LabInfo, type Row } from '@lockstep/test-harness/runner';
 import { isOwnTest, OWN_PART } from '@lockstep/test-harness/suite';
-import { RUN_FILE_LIMITS, visibleText } from '@lockstep/test-harness/trace';
+import { RUN_FILE_LIMITS } from '@lockstep/test-harness/trace';
 import { join, resolve } from 'node:path';
 import { loadImplementation, type ImplementationOptions } from '../code/load.ts';
 import { isTrusted } from '../code/trust.ts';
@@ -37,10 +37,10 @@ function isLink(source: string): boolean {
 export function readSharedRun(source: string): SharedRun | undefined {
   try {
     if (isLink(source)) return parseLink(source);
-    return parseSharedRun(decodeLossy(readLimited(resolve(source), RUN_FILE_LIMITS.size)));
+    return parseSharedRun(decodeLossy(readLimited(resolve(source), RUN_FILE_LIMITS.size)), source);
   } catch (error) {
     if (!(error instanceof NotASharedRun)) return undefined;
-    throw new UsageError(`${isLink(source) ? 'The link' : source} ${visibleText(error.message)}.`);
+    throw new UsageError(error.text);
   }
 }
 
@@ -148,7 +148,7 @@ async function checkImports(lab: LabInfo, files: Files, tests: readonly string[]
     libraries: { entries: new Map([[`@lockstep/lab-${lab.id}/test`, kit]]), roots: new Map() },
   };
   const built = await buildSources(sources, { entry });
-  if (!built.ok) throw new UsageError(visibleText(built.message));
+  if (!built.ok) throw new UsageError(built.message);
 }
 
 /** Writes the sources to a folder named after their content, so that they can't overwrite anyone's work. */

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError } from '@lockstep/sentences';
 import { writeWhole } from '@lockstep/files';
 import { toJson, type LoadedImplementation } from '@lockstep/runs';
 import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
@@ -71,7 +71,7 @@ export async function writeFailures(
       written.push({ failure, file, page });
     } catch (error) {
       if (!hasWarned)
-        io.err(localize(io, msg`Can't write failure files to ${folder}: ${(error as Error).message}`));
+        io.err(localize(io, msg`Can't write failure files to ${folder}: ${textOfError(error)}`));
       hasWarned = true;
       written.push({ failure });
     }

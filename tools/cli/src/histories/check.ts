@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import {
   check,
   describeOperation,
@@ -215,10 +215,10 @@ function show(io: Io, found: Found, options: CheckOptions): void {
     io.out(localize(io, describePrefix(explanation, history.length)));
   }
   const picture = pictureFor(options, verdict);
-  if (picture !== undefined) io.out(localize(io, `Picture: ${picture}`));
+  if (picture !== undefined) io.out(localize(io, msg`Picture: ${picture}`));
 }
 
-function describePrefix({ prefixLength, isEarliest }: Explanation, operations: number): string {
+function describePrefix({ prefixLength, isEarliest }: Explanation, operations: number): Text {
   return isEarliest
     ? msg`The longest linearizable prefix has ${prefixLength} of ${operations} operations.`
     : msg`The longest linearizable prefix has at most ${prefixLength} of ${operations} operations.`;

@@ -1,5 +1,5 @@
 /* Tells how much of a history could have contradicted the model. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { mutex, type Operation, type SomeModel } from '@lockstep/linearizability';
 import { UsageError } from '../terminal/exit.ts';
 import type { RecordedHistory } from './read-history.ts';
@@ -22,7 +22,7 @@ export function requireEvidence(file: string, { model, history, reader }: Record
 }
 
 /** Names the parts of a history that the verdict "linearizable" says nothing about. */
-export function gapsIn({ model, history, reader }: RecordedHistory): string[] {
+export function gapsIn({ model, history, reader }: RecordedHistory): Text[] {
   const [keys, readKeys] = [new Set<string>(), new Set<string>()];
   let [returned, lastCall, firstReturn] = [0, -Infinity, Infinity];
   for (const operation of history) {

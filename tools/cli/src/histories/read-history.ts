@@ -58,7 +58,7 @@ export async function readHistory(file: string, { model, encoding }: ReadOptions
     if (error instanceof MalformedLine)
       throw new UsageError(msg`${file}, line ${error.line}: ${shortened(error.reason)}.`);
     if (error instanceof UnusableEntry)
-      throw new UsageError(`${file}, ${error.place}: ${shortened(error.message)}.`);
+      throw new UsageError(msg`${file}, ${error.place}: ${shortened(error.message)}.`);
     if (error instanceof Error && 'code' in error)
       throw new UsageError(msg`${file} cannot be read: ${error.message}.`);
     throw error;

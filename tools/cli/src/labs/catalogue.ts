@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError } from '@lockstep/sentences';
 import { PatchError, readBug, type Bug } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readdirSync } from 'node:fs';
@@ -36,7 +36,7 @@ function read(file: string, name: string): Bug {
   try {
     return readBug(file, name);
   } catch (error) {
-    if (error instanceof PatchError) throw new UsageError(error.message);
+    if (error instanceof PatchError) throw new UsageError(textOfError(error));
     throw error;
   }
 }

@@ -21,11 +21,11 @@ export function withComments(source: string, say: (text: string) => string): str
     const [start = ''] = /\/\/|\/\*\*?/.exec(comment) ?? [];
     const text = comment.replace(/\*\/$/, '').replace(/^ *(\/\/|\/\*\*?|\*)/gm, '');
     const english = text.trim().replace(/\s*\n\s*/g, ' ');
-    const said = say(english);
-    if (said === english) return comment;
-    const lines = said.split('\n').flatMap((line) => wrapLine(line, COLUMNS - `${indent} * `.length));
+    const translated = say(english);
+    if (translated === english) return comment;
+    const lines = translated.split('\n').flatMap((line) => wrapLine(line, COLUMNS - `${indent} * `.length));
     if (start === '//') return lines.map((line) => `${indent}// ${line}`).join('\n');
-    const short = `${indent}${start} ${said} */`;
+    const short = `${indent}${start} ${translated} */`;
     if (lines.length === 1 && displayWidth(short) <= COLUMNS) return short;
     const body = lines.map((line) => `${indent} * ${line}`.trimEnd());
     return [`${indent}${start}`, ...body, `${indent} */`].join('\n');

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, withPhrase, type Text } from '@lockstep/sentences';
 import { partOfTest, sum } from '@lockstep/runs';
 import type { CourseScoring, LabInfo, PartInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { localize, type Io } from '../terminal/io.ts';
@@ -55,4 +55,10 @@ export function withoutHidden(lab: LabInfo): LabInfo {
     parts: parts.filter(({ tests }) => tests.length > 0),
     skipped: lab.skipped?.filter(isReal) ?? [],
   };
+}
+
+/** Returns the sentences of a course's terms, each with its phrase if the course has stored one. */
+export function sentencesOf(terms: LabInfo['course'], field: 'summary' | 'rules'): Text[] {
+  const phrases = new Map(terms?.phrases);
+  return terms?.[field].map((english) => withPhrase(english, phrases.get(english))) ?? [];
 }

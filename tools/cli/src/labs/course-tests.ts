@@ -1,5 +1,5 @@
 /* Lets students choose tests by the names and parts of MIT's course. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { testsOf } from '@lockstep/runs';
 import type { CourseTest, LabInfo } from '@lockstep/test-harness/runner';
 import { UsageError } from '../terminal/exit.ts';
@@ -125,6 +125,6 @@ function matcherOf(run: string): (test: CourseTest) => boolean {
 }
 
 /** Says why a test of MIT's doesn't run. */
-export function describeMissing({ name, note = '' }: CourseTest): string {
+export function describeMissing({ name, note = '' }: CourseTest): Text {
   return msg`There is no counterpart of ${name} here. ${note}`;
 }

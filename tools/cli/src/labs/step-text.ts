@@ -35,7 +35,7 @@ export function printSteps(io: Io, lab: LabInfo, steps: readonly ShownStep[], st
     });
     return [
       ...introduction,
-      headingOf(io, localize(io, `Step ${step.id}: ${step.title}`)),
+      headingOf(io, localize(io, msg`Step ${step.id}: ${step.title}`)),
       ...noteOnLanguage(io, step),
       ...textOf(step.text),
       ...adviceToAnswer(io, step),
@@ -97,7 +97,7 @@ function listOfHints(io: Io, lab: LabInfo, step: Step): string[] {
 
 function titleOfHint(io: Io, { summary }: Fold, number: number): string {
   const title = summary.replace(HINT, '');
-  return plainBlocks(io, localize(io, `Hint ${number}: ${title}`), '').join('');
+  return plainBlocks(io, localize(io, msg`Hint ${number}: ${title}`), '').join('');
 }
 
 /** Prints one hint. They count from 1. */

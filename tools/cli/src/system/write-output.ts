@@ -1,13 +1,5 @@
-import { msg } from '@lockstep/sentences';
-import {
-  closeToOthers,
-  isSameFile,
-  isStream,
-  messageOf,
-  placeOf,
-  writeWhole,
-  type WriteOptions,
-} from '@lockstep/files';
+import { msg, textOfError } from '@lockstep/sentences';
+import { closeToOthers, isSameFile, isStream, placeOf, writeWhole, type WriteOptions } from '@lockstep/files';
 import { statSync, writeFileSync } from 'node:fs';
 import { UsageError } from '../terminal/exit.ts';
 
@@ -25,7 +17,7 @@ export function writeOutput(file: string, contents: string | Uint8Array, options
     if (isStream(file)) writeToStream(file, contents, options);
     else writeWhole(placeOf(file), contents, options);
   } catch (error) {
-    throw new UsageError(msg`Can't write ${file}: ${messageOf(error)}`);
+    throw new UsageError(msg`Can't write ${file}: ${textOfError(error)}`);
   }
 }
 

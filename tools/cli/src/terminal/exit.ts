@@ -1,4 +1,4 @@
-import { joinTexts, MessageError, type Text } from '@lockstep/sentences';
+import { joinTexts, mapText, MessageError, type Text } from '@lockstep/sentences';
 import { visibleText } from '@lockstep/test-harness/text';
 
 /** The exit statuses of every command. */
@@ -24,9 +24,9 @@ export const EXIT = {
 export class UsageError extends MessageError {
   override readonly name = 'UsageError';
 
-  constructor(text: Text) {
-    super(text);
-    this.message = visibleText(this.message);
+  /** @param makeVisible lets a text of several lines, such as a compiler's, keep its line breaks. */
+  constructor(text: Text, makeVisible = visibleText) {
+    super(mapText(text, makeVisible));
   }
 }
 
@@ -36,7 +36,7 @@ export class UsageErrors extends UsageError {
 
   constructor(lines: readonly Text[]) {
     super(joinTexts(lines, '\n'));
-    this.lines = lines;
+    this.lines = lines.map((line) => mapText(line, visibleText));
   }
 }
 

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { InvalidArgumentError, Option } from 'commander';
 import { availableParallelism, totalmem } from 'node:os';
 import { cgroupMemory } from './cgroup.ts';
@@ -12,6 +12,16 @@ export const WINDOW_ROWS = 500;
 /** The highest count that any option takes. An option may have a lower limit of its own. */
 const MAX_COUNT = 10_000_000;
 
+/** The reason why a parser rejects an option's value. */
+export class InvalidValue extends InvalidArgumentError {
+  readonly text: Text;
+
+  constructor(text: Text) {
+    super(String(text));
+    this.text = text;
+  }
+}
+
 /** Parses a count: an integer of at least 1. */
 export function parseCount(text: string): number {
   return countUpTo(MAX_COUNT, text);
@@ -23,15 +33,15 @@ export function parseLargeCount(text: string): number {
 }
 
 function countUpTo(most: number, text: string): number {
-  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('It must be a whole number, 1 or more.');
-  if (Number(text) > most) throw new InvalidArgumentError(msg`It can be at most ${most}.`);
+  if (!/^[1-9]\d*$/.test(text)) throw new InvalidValue('It must be a whole number, 1 or more.');
+  if (Number(text) > most) throw new InvalidValue(msg`It can be at most ${most}.`);
   return Number(text);
 }
 
 /** Parses a time in minutes, such as `10` or `0.5`. */
 export function parseMinutes(text: string): number {
   const minutes = /^\d{1,4}([.,]\d{1,3})?$/.test(text) ? Number(text.replace(',', '.')) : 0;
-  if (minutes <= 0) throw new InvalidArgumentError('It must be a number of minutes, such as 10 or 0.5.');
+  if (minutes <= 0) throw new InvalidValue('It must be a number of minutes, such as 10 or 0.5.');
   return minutes;
 }
 
@@ -43,7 +53,7 @@ export function parseMinutesOrNone(text: string): number {
 /** Parses a TCP port. */
 export function parsePort(text: string): number {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : 0;
-  if (port < 1 || port > 65_535) throw new InvalidArgumentError('It must be a port number from 1 to 65535.');
+  if (port < 1 || port > 65_535) throw new InvalidValue('It must be a port number from 1 to 65535.');
   return port;
 }
 
@@ -58,11 +68,11 @@ export function parsePeers(text: string): Record<string, { readonly host: string
     const [, name = '', bracketed, plain, port = ''] =
       /^([^=]+)=(?:\[([^\]]+)\]|([^:[\]]+)):(\d+)$/.exec(entry) ?? [];
     const host = bracketed ?? plain;
-    if (host === undefined) throw new InvalidArgumentError(`"${entry}" must have the form n1=10.0.0.1:7000.`);
+    if (host === undefined) throw new InvalidValue(msg`"${entry}" must have the form n1=10.0.0.1:7000.`);
     return [name, { host, port: parsePort(port) }] as const;
   });
   const names = new Set(peers.map(([name]) => name));
-  if (names.size < peers.length) throw new InvalidArgumentError('Each node may be listed only once.');
+  if (names.size < peers.length) throw new InvalidValue('Each node may be listed only once.');
   return Object.fromEntries(peers);
 }
 
@@ -81,7 +91,7 @@ export function parseBytes(text: string): number {
   const match = /^(\d+(?:\.\d+)?) ?([kmg]i?)?b?$/.exec(text.toLowerCase());
   const bytes = Math.round(Number(match?.[1]) * (UNITS[match?.[2] ?? ''] ?? 1));
   if (match === null || bytes < 1 || !Number.isSafeInteger(bytes))
-    throw new InvalidArgumentError('It must be a size such as 30MB, 16MiB or 4096.');
+    throw new InvalidValue('It must be a size such as 30MB, 16MiB or 4096.');
   return bytes;
 }
 
@@ -107,7 +117,7 @@ export function joinPatterns(text: string, before?: string): string {
 export function parseTime(text: string): number {
   if (text === '0') return 0;
   const match = /^(\d+(?:\.\d+)?)(ms|s)$/.exec(text);
-  if (match === null) throw new InvalidArgumentError('It must be a time such as 1.25s or 1250ms.');
+  if (match === null) throw new InvalidValue('It must be a time such as 1.25s or 1250ms.');
   return Number(match[1]) * (match[2] === 's' ? 1000 : 1);
 }
 
@@ -125,8 +135,7 @@ export function whatIfOption(): Option {
   return new Option('--what-if <change>', 'repeat a "what if" change; copy it from the page').argParser(
     (text: string, before?: Readonly<Record<string, number>>) => {
       const [, name, value] = /^((?:lose|delay|crash|timer):.+)=(\d+(?:\.\d+)?)$/.exec(text) ?? [];
-      if (name === undefined)
-        throw new InvalidArgumentError('It must be a change such as crash:n1:1250000=200.');
+      if (name === undefined) throw new InvalidValue('It must be a change such as crash:n1:1250000=200.');
       return { ...before, [name]: Number(value) };
     },
   );
@@ -147,8 +156,7 @@ export function envOption(): Option {
   const about = 'set an environment variable for code in Go, e.g. VERBOSE=1; may be repeated';
   return new Option('--env <name=value>', about).argParser((pair, earlier: readonly string[] | undefined) => {
     const start = /^[^=]+=/.exec(pair)?.[0];
-    if (start === undefined)
-      throw new InvalidArgumentError('It must be a name and a value, as in VERBOSE=1.');
+    if (start === undefined) throw new InvalidValue('It must be a name and a value, as in VERBOSE=1.');
     return [...(earlier ?? []).filter((one) => !one.startsWith(start)), pair].sort();
   });
 }

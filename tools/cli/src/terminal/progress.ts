@@ -1,3 +1,4 @@
+import { msg, type Text } from '@lockstep/sentences';
 import { visibleText } from '@lockstep/test-harness/text';
 import { fit } from '@lockstep/test-harness/trace';
 import { localize, type Io } from './io.ts';
@@ -31,7 +32,7 @@ export class Progress {
   #done = 0;
   #note = '';
   readonly #startedAt = Date.now();
-  #saidAt = this.#startedAt;
+  #printedAt = this.#startedAt;
 
   /**
    * @param what a translated label, such as `raft`.
@@ -73,7 +74,7 @@ export class Progress {
 
   /** Prints a line that is already escaped. The bar continues below it. */
   above(text: string): void {
-    this.#saidAt = Date.now();
+    this.#printedAt = Date.now();
     this.#erase();
     this.#io.err(text);
   }
@@ -103,7 +104,7 @@ export class Progress {
       process.stderr.write(
         `${ERASE_LINE}${fit(this.#text(), (process.stderr.columns || this.#io.columns) - 1)}`,
       );
-    } else if (Date.now() - this.#saidAt >= LINE_EVERY_MS) {
+    } else if (Date.now() - this.#printedAt >= LINE_EVERY_MS) {
       // Without a count, a second line would have no news.
       if (this.#planned > 0 || !this.#isNamed) this.above(this.#text());
       this.#isNamed = true;
@@ -120,7 +121,7 @@ export class Progress {
     if (this.#planned === 0) return `${this.#what} (${time})`;
     const unit = this.#io.say === undefined ? ` ${this.#unit}` : '';
     const done = `${outOf(this.#io, this.#done, this.#planned)}${unit}, ${time}  ${this.#note}`.trimEnd();
-    if (!this.#io.isLive) return `${localize(this.#io, `${this.#what}: `)}${done}`;
+    if (!this.#io.isLive) return `${localize(this.#io, msg`${this.#what}: `)}${done}`;
     const full = '█'.repeat(Math.round((BAR_COLUMNS * this.#done) / this.#planned));
     return `${this.#what} ${full.padEnd(BAR_COLUMNS, '░')} ${done}`;
   }
@@ -137,7 +138,7 @@ export function aboveBar(io: Io): Io {
 }
 
 /** Waits for work that has nothing to count, and says what it is if it takes a while. */
-export async function withStatusMessage<T>(io: Io, what: string, work: Promise<T>): Promise<T> {
+export async function withStatusMessage<T>(io: Io, what: Text, work: Promise<T>): Promise<T> {
   using _progress = new Progress(io, localize(io, what));
   return await work;
 }

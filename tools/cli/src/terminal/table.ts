@@ -1,4 +1,5 @@
 import { shortPoints } from '@lockstep/runs/points/credit';
+import { msg, type Text } from '@lockstep/sentences';
 import Table from 'cli-table3';
 import { localize, type Io } from './io.ts';
 
@@ -50,7 +51,12 @@ export function formatPoints(points: number): string {
 }
 
 /** Formats `3 of 5 tests`. Other languages get `3/5`, which needs no grammar. */
-export function outOf(io: Pick<Io, 'say'>, n: string | number, all: string | number, what = ''): string {
-  if (io.say === undefined) return `${n} of ${all}${what === '' ? '' : ` ${what}`}`;
-  return `${what === '' ? '' : localize(io, `${what}: `)}${n}/${all}`;
+export function outOf(
+  io: Pick<Io, 'say'>,
+  n: string | number,
+  all: string | number,
+  what: Text = '',
+): string {
+  if (io.say === undefined) return `${n} of ${all}${what === '' ? '' : ` ${String(what)}`}`;
+  return `${what === '' ? '' : localize(io, msg`${what}: `)}${n}/${all}`;
 }

@@ -14,7 +14,7 @@ import { EXIT } from '../terminal/exit.ts';
 import { fitted } from '../terminal/fitted.ts';
 import { localize, type Io } from '../terminal/io.ts';
 import { nextCommand, shellWord, shortPath } from '../terminal/shell.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { distinctTexts, msg, pluralize, type Text } from '@lockstep/sentences';
 import { showLastStep, stepAndNext } from './steps/advance.ts';
 import { suggestSearch } from './results/advice.ts';
 import { showNextStep } from './steps/next-step.ts';
@@ -24,6 +24,7 @@ import type { SuiteOutcome } from './results/results.ts';
 import { sameSeedsAgain, type SeedRange } from './plan/seeds.ts';
 import type { SuiteReport } from './report/suite-report.ts';
 import { keepsAllPoints, summaryLine } from './report/suite-table.ts';
+import { sentencesOf } from '../labs/course-scoring.ts';
 
 /** Prints a lab's score. */
 export function showTotals(io: Io, { suite, status, report, isPartial, isExplained }: SuiteOutcome): void {
@@ -35,7 +36,7 @@ export function showTotals(io: Io, { suite, status, report, isPartial, isExplain
     ...notesOf(report),
     ...notesOnUngraded(suite, report),
     ...notesOnLayers(suite),
-    ...new Set(report.deductions?.map(describeDeduction)),
+    ...distinctTexts(report.deductions?.map(describeDeduction) ?? []),
     ...capped,
   ])
     io.out(fitted(io, localize(io, note)));
@@ -45,7 +46,7 @@ export function showTotals(io: Io, { suite, status, report, isPartial, isExplain
     io.out(io.colors.yellow(localize(io, msg`Not run, and so not passed: ${unrun.join(', ')}`)));
   const outdated = outdatedInstallation();
   if (outdated !== undefined) io.out(io.colors.yellow(localize(io, outdated)));
-  else for (const sentence of suite.lab.course?.summary ?? []) io.out(localize(io, sentence));
+  else for (const sentence of sentencesOf(suite.lab.course, 'summary')) io.out(localize(io, sentence));
 }
 
 /** Prints what the scores of these labs leave open, and what to do next. `start` is the lab to point to, if any. */
@@ -122,7 +123,8 @@ export async function showStepAfter(io: Io, suite: SuiteRun): Promise<void> {
   if (stop !== undefined) return io.out(stop.onward);
   if (next !== undefined) showStep(io, lab, next);
   if (options.advance === true) showLastStep(io, suite);
-  io.out(localize(io, `Next: ${stepCommand(io, suite, next?.id)}${options.watch ? ' --watch' : ''}`));
+  const command = stepCommand(io, suite, next?.id) + (options.watch ? ' --watch' : '');
+  io.out(localize(io, msg`Next: ${command}`));
   if (isOnPath(lab, done, options.impl)) showNextQuestion(io, lab, done, options.impl);
 }
 
@@ -139,11 +141,11 @@ function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestRe
     next === undefined
       ? `submit ${commandName(lab)}${folder}`
       : `test ${commandName(lab)}${folder && ` --impl${folder}`} --part ${next.id} --watch`;
-  io.out(localize(io, `Next: ${nextCommand(io, command)}`));
+  io.out(localize(io, msg`Next: ${nextCommand(io, command)}`));
 }
 
 /** Says if the lower layers aren't those that the grader uses. */
-function notesOnLayers({ lab, loaded, options }: SuiteRun): string[] {
+function notesOnLayers({ lab, loaded, options }: SuiteRun): Text[] {
   const code = loaded.bundle.js.replace(/^\s*(\/\/|\/?\*).*/gm, '');
   const isOwn = scoringOf(lab).layers === 'own';
   return Object.entries(loaded.layers).flatMap(([id, { path, lab: other }]) => {
@@ -159,13 +161,12 @@ function notesOnLayers({ lab, loaded, options }: SuiteRun): string[] {
       return path === undefined
         ? [msg`The grader runs this lab on your own ${own}, but this run didn't.`]
         : [];
-    return (path ?? other) === undefined
-      ? []
-      : [msg`This ran on ${path ?? other}. The grader uses a correct ${id}.`];
+    const used = path ?? other;
+    return used === undefined ? [] : [msg`This ran on ${used}. The grader uses a correct ${id}.`];
   });
 }
 
-function notesOnUngraded({ lab }: SuiteRun, { tests, points }: SuiteReport): string[] {
+function notesOnUngraded({ lab }: SuiteRun, { tests, points }: SuiteReport): Text[] {
   const failed = tests.filter(({ status }) => status === 'fail').map(({ id }) => id);
   const ungraded = failed.filter((id) => lab.course?.ungraded?.includes(id));
   if (ungraded.length > 0) return [msg`Your course doesn't grade these failed tests: ${ungraded.join(', ')}`];
@@ -174,13 +175,13 @@ function notesOnUngraded({ lab }: SuiteRun, { tests, points }: SuiteReport): str
   return ["The failed tests carry no points, but they show that your code isn't right yet."];
 }
 
-function notesOf(report: SuiteReport): string[] {
+function notesOf(report: SuiteReport): Text[] {
   return report.tests.flatMap(({ id, status, rare }) =>
     status !== 'pass'
       ? []
       : rare.map(
           ({ name, reached, atLeast, of }) =>
-            `${id}: ${pluralize(reached, 'run')} reached "${name}" here; the grader needs ${atLeast} of ${of}.`,
+            msg`${id}: ${pluralize(reached, 'run')} reached "${name}" here; the grader needs ${atLeast} of ${of}.`,
         ),
   );
 }

@@ -221,14 +221,14 @@ async function zoomIn(io: Io, shown: ShownFailure, signal: AbortSignal): Promise
   if (listing === undefined)
     return io.out(fitted(io, localize(io, 'This failure points to no single node.')));
   const run = runAgain(failure, shown.loaded, { signal, listing });
-  const row = await withStatusMessage(io, `recording ${failure.test.id}`, run);
+  const row = await withStatusMessage(io, msg`recording ${failure.test.id}`, run);
   if (row !== undefined) showEvents(io, row, listing.window, listing.node);
 }
 
 async function record(io: Io, { failure, loaded }: ShownFailure, signal: AbortSignal): Promise<Failure> {
   const row = await withStatusMessage(
     io,
-    `recording ${failure.test.id}`,
+    msg`recording ${failure.test.id}`,
     runAgain(failure, loaded, { signal }),
   );
   return (row && makeFailure(row, failure)) ?? failure;

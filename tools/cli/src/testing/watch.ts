@@ -154,7 +154,7 @@ export async function attempt<T>(io: Io, work: () => T | Promise<T>): Promise<T 
     return await work();
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    io.err(fitted(io, `lockstep: ${localize(io, error.message)}`));
+    io.err(fitted(io, `lockstep: ${localize(io, error.text)}`));
     return undefined;
   }
 }

@@ -187,7 +187,7 @@ async function withPlainErrors<T>(target: Target, work: () => Promise<T>): Promi
     return await work();
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const message = localize(ioInto([], target), error.message);
+    const message = localize(ioInto([], target), error.text);
     throw new ReportError(message, framesIn(message));
   }
 }

@@ -99,7 +99,7 @@ export function labTestsPlugin(program: string, lab: string, layers: readonly st
         return await codeOfTests(io, program, target, (await loadLab(target)).lab);
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;
-        return failingCode(localize(io, error.message));
+        return failingCode(localize(io, error.text));
       }
     },
   };
@@ -112,7 +112,7 @@ async function codeOfTests(io: Io, program: string, target: Target, lab: LabInfo
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const graded = testFileCode(program, target, groupTests(io, lab, undefined));
-    return `${graded}\n${brokenOwnTestsCode(localize(io, error.message))}`;
+    return `${graded}\n${brokenOwnTestsCode(localize(io, error.text))}`;
   }
 }
 

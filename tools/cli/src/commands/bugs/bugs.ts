@@ -45,7 +45,7 @@ export async function bugs(io: Io, labId: string, options: BugsOptions): Promise
   const lab = findLab(labs, labId);
   const catalogue = readCatalogue(lab, options.bug);
   if (catalogue.length === 0)
-    throw new UsageError(`${lab.title} has no bugs in its catalogue yet (labs/${lab.id}/bugs).`);
+    throw new UsageError(msg`${lab.title} has no bugs in its catalogue yet (${`labs/${lab.id}/bugs`}).`);
   if (options.refresh === true) return refreshBugs(io, labs, lab, catalogue);
   const layers = await new ReferenceCache(engine, labs).layersOf(lab);
   const reports: BugReport[] = [];
@@ -124,7 +124,7 @@ async function withBug(...args: Parameters<typeof buildWithBug>): ReturnType<typ
     return await buildWithBug(...args);
   } catch (error) {
     if (error instanceof UsageError)
-      throw new UsageError(msg`${error.message} If the reference has changed, try --refresh.`);
+      throw new UsageError(msg`${error.text} If the reference has changed, try --refresh.`);
     throw error;
   }
 }

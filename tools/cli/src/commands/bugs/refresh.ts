@@ -49,10 +49,10 @@ export function refreshBugs(
       localize(io, msg`${bug.id}: updated. Review the changes to ${basename(file)} before you commit them.`),
     );
   }
-  const kept = catalogue.length - refreshed - lost;
-  const bugs = pluralize(kept, 'bug');
+  const unchanged = catalogue.length - refreshed - lost;
+  const bugs = pluralize(unchanged, 'bug');
   io.out(
-    kept === 1
+    unchanged === 1
       ? localize(io, msg`${bugs} still applies, ${refreshed} updated, ${lost} to fix by hand.`)
       : localize(io, msg`${bugs} still apply, ${refreshed} updated, ${lost} to fix by hand.`),
   );

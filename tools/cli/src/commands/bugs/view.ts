@@ -3,7 +3,7 @@ import { labelOf } from '@lockstep/test-harness/trace';
 import { localize, localizeVerdict, type Io } from '../../terminal/io.ts';
 import { GRADER_SEEDS } from '../../terminal/options.ts';
 import { outOf, renderTable } from '../../terminal/table.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import type { BugReport } from './report.ts';
 
 /** Grading should catch every catalogued bug with at least this probability. */
@@ -48,20 +48,22 @@ function testsOf(io: Io, { caughtBy }: BugReport): string[][] {
   });
 }
 
-function summaryOf(reports: readonly BugReport[]): string[] {
+function summaryOf(reports: readonly BugReport[]): Text[] {
   const caught = reports.filter(({ seedsCaught }) => seedsCaught > 0).length;
   const seeds = Math.max(0, ...reports.map((report) => report.seeds));
   const unreached = reports.filter(({ changesNoRun }) => changesNoRun === true).length;
-  const rest = unreached === 0 ? '' : ` ${unreached} changed no run, because no test reaches the code.`;
-  const first = `${caught} of ${pluralize(reports.length, 'bug')} caught, with ${pluralize(seeds, 'seed')}.${rest}`;
+  const [bugs, tried] = [pluralize(reports.length, 'bug'), pluralize(seeds, 'seed')];
+  const total = msg`${caught} of ${bugs} caught, with ${tried}.`;
+  const first =
+    unreached === 0 ? total : msg`${total} ${unreached} changed no run, because no test reaches the code.`;
   if (seeds < MIN_SEEDS_FOR_INTERVAL) return [first];
   const good = reports.filter(({ chanceAtLeast }) => chanceAtLeast >= WANTED_CHANCE).length;
   const rates = reports.map((report) => report.seedsCaught / report.seeds).sort((a, b) => a - b);
   const median = rates[Math.floor(rates.length / 2)] ?? 0;
   return [
     first,
-    `Grading with ${GRADER_SEEDS} seeds catches ${good} of ${reports.length} bugs with a probability of ` +
-      `at least ${percent(WANTED_CHANCE)} (lower end of the 95 % interval).`,
+    msg`Grading with ${GRADER_SEEDS} seeds catches ${good} of ${reports.length} bugs with a probability of
+      at least ${percent(WANTED_CHANCE)} (lower end of the 95 % interval).`,
     msg`A single seed catches the median bug with a probability of ${percent(median)}.`,
   ];
 }

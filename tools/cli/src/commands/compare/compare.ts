@@ -166,10 +166,10 @@ async function loadLogs(labs: readonly LabInfo[], asked: readonly LabInfo[]): Pr
   const chosen = asked.length === 0 ? labs.filter(({ contract }) => contract === arena.contract) : asked;
   const notALog = chosen.find(({ contract }) => contract !== arena.contract);
   if (notALog !== undefined) throw new UsageError(msg`${notALog.title} isn't a replicated log.`);
-  const shelf = new ReferenceCache(engine, labs);
+  const references = new ReferenceCache(engine, labs);
   return Promise.all(
     chosen.map(async (lab) => {
-      const bundle = await shelf.bundleIfThere(lab.id);
+      const bundle = await references.bundleIfThere(lab.id);
       if (bundle === undefined) throw notHere(lab);
       const source = { kind: 'reference' } as const;
       return { lab, loaded: { lab: arena, source, bundle, layers: {}, suites: [] } };

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { checkOutputFolder, isTemporaryName } from '@lockstep/files';
 import { readGradingConfig, type ReadConfig } from '@lockstep/grader';
 import type { Catalogue } from '@lockstep/grader/terms';
@@ -212,8 +212,8 @@ function givenReferences(
   previous: PreviousCourse,
 ): string[] {
   const added = labs.filter((lab) => !previous.labs.includes(lab)).map(({ id }) => id);
-  const kept = (readManifest(target).lockstep?.references ?? []).filter((id) => !added.includes(id));
-  return [...new Set([...kept, ...wordsOf(reference ?? '')])];
+  const earlier = (readManifest(target).lockstep?.references ?? []).filter((id) => !added.includes(id));
+  return [...new Set([...earlier, ...wordsOf(reference ?? '')])];
 }
 
 /** A reference stays in the course's Git history, so the teacher must ask for it. Students may have it already. */
@@ -280,7 +280,7 @@ export function handoutsOf(
     for (const name of readdirSync(lab.folder).filter(isOfHandout)) {
       const text = readText(join(lab.folder, name));
       const language = languageNamed(name.split('.')[1] ?? '') ?? 'en';
-      const own = { ...setting, terms: terms.get(lab.id), say: (one: string) => translate(one, language) };
+      const own = { ...setting, terms: terms.get(lab.id), say: (one: Text) => translate(one, language) };
       texts.set(`labs/${lab.id}/${name}`, name.endsWith('.md') ? courseHandout(text, lab, own) : text);
     }
   }

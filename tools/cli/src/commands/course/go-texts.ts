@@ -1,5 +1,5 @@
 /* The README and the pages of a course in Go. Their prose comes from `docs`, where it's translated. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { ANY_EDITION } from '@lockstep/grader/run/class-edition';
 import { REPO_ROOT, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
@@ -8,8 +8,9 @@ import { goFolders } from '../../labs/go-course.ts';
 import { LANGUAGES, type Language } from '../../language/language.ts';
 import { translate } from '../../language/translate.ts';
 import { readText } from '../../system/read-files.ts';
-import { assignmentsText, RELATIVE_LINK, STUDENT_PAGES } from './handouts.ts';
+import { assignmentsText, layerRules, RELATIVE_LINK, STUDENT_PAGES } from './handouts.ts';
 import type { Texts } from './merge.ts';
+import { sentencesOf } from '../../labs/course-scoring.ts';
 
 /** The part of a page in `docs` that students get. */
 const FOR_COURSE = /<!-- course -->\n([^]*?)<!-- \/course -->\n/g;
@@ -70,7 +71,7 @@ export function withLinksToGo(texts: Texts): Texts {
 }
 
 function readme({ labs, terms, year, language }: GoCourse): string {
-  const say = (text: string): string => translate(text, language);
+  const say = (text: Text): string => translate(text, language);
   const namesOf = (lab: string): string[] =>
     terms.get(lab)?.assignments?.map(({ assignment = lab }) => assignment) ?? [lab];
   const inGo = labs.filter(({ id }) => goFolders(id, year).length > 0);
@@ -101,17 +102,17 @@ function referencePage(language: Language): string {
 
 /** MIT's handout describes the work, so this page has only what the course adds to it. */
 function labPage({ id, title, layers }: LabInfo, { terms, year, language }: GoCourse): string {
-  const say = (text: string): string => translate(text, language);
+  const say = (text: Text): string => translate(text, language);
   const stated = terms.get(id);
-  const own = stated && withoutLayerRules(stated);
+  const own = stated && withoutLayerRules(stated, layers);
   const [folders, readmeFile] = [codeList(goFolders(id, year)), fileName('README', language)];
   const facts = [
     year === ANY_EDITION
       ? msg`Use the skeleton and handout of [MIT's labs](${MIT}), from any year.`
       : msg`Use the skeleton and handout of [MIT's labs](${MIT}), from the year ${year}.`,
     msg`Your code goes into ${folders}. [The README](../../${readmeFile}) shows how to test it and hand it in.`,
-    ...(own?.assignments === undefined ? (own?.summary ?? []) : []),
-    ...(own?.rules ?? []),
+    ...(own?.assignments === undefined ? sentencesOf(own, 'summary') : []),
+    ...sentencesOf(own, 'rules'),
     ...(layers.length > 0 ? ['The grader uses your own Raft, so a bug in it can cost points here too.'] : []),
   ];
   const list = facts.map((fact) => `- ${say(fact)}\n`).join('') + assignmentsText(own, say);
@@ -120,11 +121,12 @@ function labPage({ id, title, layers }: LabInfo, { terms, year, language }: GoCo
 }
 
 /** The setting `layers` applies only to TypeScript. A store in Go runs on the Raft that it imports. */
-function withoutLayerRules(terms: CourseTerms): CourseTerms {
+function withoutLayerRules(terms: CourseTerms, layers: readonly string[]): CourseTerms {
+  const ofLayers = layerRules({ layers, standIns: terms.standIns }, terms.scoring.layers).map(String);
   return {
     ...terms,
-    rules: terms.rules.filter((rule) => !rule.startsWith('The grader runs this lab on ')),
-    ...(terms.assignments && { assignments: terms.assignments.map(withoutLayerRules) }),
+    rules: terms.rules.filter((rule) => !ofLayers.includes(rule)),
+    ...(terms.assignments && { assignments: terms.assignments.map((one) => withoutLayerRules(one, layers)) }),
   };
 }
 

@@ -10,8 +10,9 @@ import {
 import { basename } from 'node:path';
 import { summarize } from '../../labs/assignments.ts';
 import { formatPoints } from '../../terminal/table.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import { marked } from './values.ts';
+import { sentencesOf } from '../../labs/course-scoring.ts';
 
 /** What a handout's text depends on. */
 export interface HandoutSetting {
@@ -23,7 +24,7 @@ export interface HandoutSetting {
   readonly lacks: readonly string[];
   readonly terms: CourseTerms | undefined;
   /** Translates into the handout's language. */
-  readonly say: (text: string) => string;
+  readonly say: (text: Text) => string;
 }
 
 /** Reports whether a file in a lab's folder is a handout, in any language, or one of its pictures. */
@@ -101,7 +102,7 @@ export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetti
     ...ownLayers.map(
       (id) => msg`Your tests run on your own ${id}, so it also needs any optional methods that a part uses.`,
     ),
-    ...(terms?.rules ?? []),
+    ...sentencesOf(terms, 'rules'),
     ...(dropped.some((id) => text.includes(`\`${id}\``))
       ? ['This course leaves out some of the tests that this handout mentions.']
       : []),
@@ -121,8 +122,10 @@ function withStandIn(text: string, [id, own]: readonly [string, string]): string
 /** Returns the rules that only some assignments have, and then the table of assignments. */
 export function assignmentsText(terms: CourseTerms | undefined, say: HandoutSetting['say']): string {
   if (terms?.assignments === undefined) return '';
-  const rules = terms.assignments.flatMap(({ assignment, rules: own }) =>
-    own.flatMap((rule) => (terms.rules.includes(rule) ? [] : `- \`${assignment}\`: ${say(rule)}`)),
+  const rules = terms.assignments.flatMap((one) =>
+    sentencesOf(one, 'rules').flatMap((rule) =>
+      terms.rules.includes(String(rule)) ? [] : `- \`${one.assignment}\`: ${say(rule)}`,
+    ),
   );
   const rows = terms.assignments
     .map(summarize)
@@ -207,4 +210,16 @@ function withTerms(text: string, { due, hiddenPoints }: CourseTerms, say: Handou
     const points = marked('hidden', formatPoints(hiddenPoints));
     return `${table}| | ${say("the grader's hidden tests")} |${blanks} ${points} |\n`;
   });
+}
+
+/** Returns the rules that say which lower layers the grader uses. */
+export function layerRules(
+  lab: { readonly layers: readonly string[]; readonly standIns?: LabInfo['standIns'] },
+  source: CourseTerms['scoring']['layers'],
+): Text[] {
+  return lab.layers.map((id) =>
+    source === 'own'
+      ? msg`The grader runs this lab on your own ${lab.standIns?.[id] ?? id}, so hand in both.`
+      : msg`The grader runs this lab on a correct ${id}, so a bug in yours costs no points here.`,
+  );
 }

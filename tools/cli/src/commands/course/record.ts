@@ -1,5 +1,5 @@
 /* Keeps the lock file equal to the course that students have, and says what an update changes for them. */
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError, type Text } from '@lockstep/sentences';
 import { GradingError } from '@lockstep/grader';
 import { compareTerms } from '@lockstep/grader/terms';
 import { realpathSync } from 'node:fs';
@@ -23,14 +23,14 @@ type ByLab = ReadonlyMap<string, RecordedCourseTerms>;
 /** Prints the changed terms, and writes the lock file unless it records another course. */
 export function recordCourse(io: Io, config: string, target: string, old: ByLab, terms: ByLab): void {
   const [before, after] = [publicationsIn(old), publicationsIn(terms)];
-  const warn = (text: string): void => io.err(io.errColors.yellow(localize(io, text)));
+  const warn = (text: Text): void => io.err(io.errColors.yellow(localize(io, text)));
   const file = lockFileOf(config);
   const lock = readableLock(config);
   const isOwn = lock === undefined || recordsCourse(lock, dirname(file), target, before);
   // Only the lock file has the grace period and the search's runs.
   const locked = isOwn ? (lock?.published ?? []) : [];
-  const told = before.map((one) => ({ ...publicationOf(locked, one.lab, one.assignment), ...one }));
-  const ofCourse = notesOnUpdate(told, after);
+  const published = before.map((one) => ({ ...publicationOf(locked, one.lab, one.assignment), ...one }));
+  const ofCourse = notesOnUpdate(published, after);
   // An interrupted update may have changed the course, but not yet the lock file.
   const changes = ofCourse.length > 0 ? ofCourse : notesOnUpdate(locked, after);
   for (const line of changes) warn(line);
@@ -57,7 +57,7 @@ export function recordCourse(io: Io, config: string, target: string, old: ByLab,
     if (isFullDisk((error as Error).message)) throw error;
     warn(
       msg`Can't write ${file}, so the grader won't know the students' terms. Make its folder writable, and
-          update the course with --config. The error was: ${(error as Error).message}`,
+          update the course with --config. The error was: ${textOfError(error)}`,
     );
   }
 }
@@ -90,13 +90,13 @@ function isSameFolder(one: string, other: string): boolean {
   return realpathSync.native(one) === realpathSync.native(other);
 }
 
-function notesOnUpdate(before: readonly Publication[], after: readonly Publication[]): string[] {
-  return before.flatMap((told) => {
-    const name = told.assignment ?? told.lab;
-    const now = publicationOf(after, told.lab, told.assignment);
+function notesOnUpdate(before: readonly Publication[], after: readonly Publication[]): Text[] {
+  return before.flatMap((old) => {
+    const name = old.assignment ?? old.lab;
+    const now = publicationOf(after, old.lab, old.assignment);
     if (now === undefined)
-      return told.assignment === undefined ? [] : msg`This update withdraws ${name} from students.`;
-    const lines = linesOf(compareTerms(told, now));
+      return old.assignment === undefined ? [] : msg`This update withdraws ${name} from students.`;
+    const lines = linesOf(compareTerms(old, now));
     return lines.length === 0
       ? []
       : [msg`This update changes the terms of ${name} (before → now):`, ...lines];

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { mapText, msg, type Text } from '@lockstep/sentences';
 import { ownLayersOf } from '@lockstep/runs';
 import type { ReadConfig } from '@lockstep/grader';
 import { lockstepVersion, type Catalogue } from '@lockstep/grader/terms';
@@ -16,7 +16,7 @@ import { isCurrent } from './terms.ts';
 
 /** Warns if students already have code of ours that gives away a new lab. */
 export function warnOfReferences(io: Io, { own }: Edition, previous: PreviousCourse): void {
-  const warn = (text: string): void => io.err(io.errColors.yellow(localize(io, text)));
+  const warn = (text: Text): void => io.err(io.errColors.yellow(localize(io, text)));
   const added = own.filter((one) => !previous.labs.includes(one));
   for (const lab of added.filter((one) => previous.references.some((shipped) => sharesCode(shipped, one))))
     warn(
@@ -40,7 +40,7 @@ export function reportTerms(
   read: ReadConfig | undefined,
   isUpdate: boolean,
 ): void {
-  const say = (text: string): void => io.out(localize(io, text));
+  const say = (text: Text): void => io.out(localize(io, text));
   const listed = read?.config.labs;
   if (read === undefined && terms.size > 0)
     say('The graded tests, points and due dates are unchanged. To change them, use --config.');
@@ -72,11 +72,11 @@ export function reportCatalogues(
   today: ReadonlyMap<string, Catalogue>,
   hasSettings: boolean,
 ): void {
-  const say = (text: string): void => io.out(localize(io, text));
+  const say = (text: Text): void => io.out(localize(io, text));
   const published = publicationsIn(terms);
-  const kept = published.filter(({ lab, catalogue }) => !isCurrent(catalogue, today.get(lab)));
-  const names = kept.map(({ lab, assignment = lab }) => assignment).join(', ');
-  if (kept.length > 0)
+  const outdated = published.filter(({ lab, catalogue }) => !isCurrent(catalogue, today.get(lab)));
+  const names = outdated.map(({ lab, assignment = lab }) => assignment).join(', ');
+  if (outdated.length > 0)
     say(
       msg`These keep the tests that they were published with, and newer tests are ungraded: ${names}. To
           grade one on the newer tests, add "testsFrom: ${lockstepVersion()}" to its settings.`,
@@ -89,7 +89,7 @@ export function reportCatalogues(
             twice, or never.`,
       );
   }
-  if (!hasSettings && kept.length > 0)
+  if (!hasSettings && outdated.length > 0)
     say(
       'If there is no lock file beside your settings yet, update once with --config. The grader needs that file.',
     );
@@ -103,7 +103,7 @@ export function reportUpdate(
   previous: PreviousCourse,
   { added, deleted, merged, conflicts, misstated }: Update,
 ): void {
-  const say = (text: string): void => io.out(localize(io, text));
+  const say = (text: Text): void => io.out(localize(io, text));
   say(msg`Updated Lockstep, the suites and the handouts in ${shortPath(target)}.`);
   if (merged.length > 0) say(msg`Kept your edits in ${merged.join(', ')}.`);
   if (deleted.length > 0) say(msg`These files have changed, but stay deleted: ${deleted.join(', ')}.`);
@@ -122,7 +122,7 @@ export function reportUpdate(
       );
   }
   for (const { path, theirs, ours } of misstated)
-    say(visibleLines(msg`${path} says "${theirs}", but the grader goes by "${ours}".`));
+    say(mapText(msg`${path} says "${theirs}", but the grader goes by "${ours}".`, visibleLines));
   for (const [path, passages] of conflicts) {
     io.out('');
     if (!existsSync(join(target, path + CONFLICT))) {

@@ -23,9 +23,10 @@ import { cataloguesIn, chooseCatalogues, gradedResults } from '../../grading/pub
 import { UsageError } from '../../terminal/exit.ts';
 import { isInside, shortPath } from '../../terminal/shell.ts';
 import { formatPoints } from '../../terminal/table.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import { stockCatalogue, type PreviousCourse } from './previous.ts';
-import { addAssignment, gradedIn } from './whole-lab.ts';
+import { addAssignment, storedSentences, gradedIn } from './whole-lab.ts';
+import { layerRules } from './handouts.ts';
 
 /**
  * Works out the terms of the labs that a configuration covers, as the grader would. Throws `GradingError`.
@@ -119,7 +120,7 @@ function refuseOtherTerm(
   const { due, catalogue } = lab.terms;
   if (catalogue.version === lockstepVersion() || due === undefined || due === terms[lab.id]?.due) return;
   throw new GradingError(
-    msg`${shortPath(assignment.results)} has results with another due date: ${due}. If they are from an
+    msg`${shortPath(assignment.results)} has results with another due date: ${String(due)}. If they are from an
         earlier term, copy the settings to a new folder. Otherwise, add "testsFrom: ${catalogue.version}" to
         ${assignment.name}.`,
   );
@@ -179,16 +180,18 @@ function termsOfLab(
     ...(due === undefined ? {} : { due }),
     ...(assignment !== undefined && { assignment }),
     ...(plan.lab.standIns && { standIns: plan.lab.standIns }),
-    summary: [...summaryOf(assignment, total, hiddenPoints, due), ...onTop],
-    rules: [
-      ...commitRules(grading),
-      ...lateRules(plan, grading),
-      ...scoringRules(plan, grading),
-      ...onTop,
-      ...(hasCeiling && manualPoints > 0 ? ["A ceiling applies only to the tests' points."] : []),
-      ...describeAwarded(awarded),
-      ...noteOnMoved(plan),
-    ],
+    ...storedSentences(
+      [...summaryOf(assignment, total, hiddenPoints, due), ...onTop],
+      [
+        ...commitRules(grading),
+        ...lateRules(plan, grading),
+        ...scoringRules(plan, grading),
+        ...onTop,
+        ...(hasCeiling && manualPoints > 0 ? ["A ceiling applies only to the tests' points."] : []),
+        ...describeAwarded(awarded),
+        ...noteOnMoved(plan),
+      ],
+    ),
     scoring: {
       layers: plan.layers,
       credit: grading.credit,
@@ -204,11 +207,11 @@ function termsOfLab(
   };
 }
 
-function summaryOf(assignment: string | undefined, total: number, hidden: number, due?: string): string[] {
-  const [all, some] = [total, hidden].map(formatPoints);
+function summaryOf(assignment: string | undefined, total: number, hidden: number, due?: string): Text[] {
+  const [all, some] = [formatPoints(total), formatPoints(hidden)];
   if (assignment !== undefined)
     return [
-      msg`Assignment ${assignment} is worth ${all} points, and is due on ${due}.`,
+      msg`Assignment ${assignment} is worth ${all} points, and is due on ${String(due)}.`,
       ...(hidden === 0 ? [] : [msg`That includes ${some} for hidden tests.`]),
     ];
   return [
@@ -217,14 +220,14 @@ function summaryOf(assignment: string | undefined, total: number, hidden: number
   ];
 }
 
-function commitRules({ commit }: Grading): string[] {
+function commitRules({ commit }: Grading): Text[] {
   if (commit === undefined) return [];
   return commit === 'before-deadline'
     ? ["The grader takes your last commit before the deadline. Later commits don't count."]
     : [msg`The grader takes the commit with the tag ${commit.tag}, so push that tag too.`];
 }
 
-function lateRules(plan: LabPlan, grading: Grading): string[] {
+function lateRules(plan: LabPlan, grading: Grading): Text[] {
   const late = plan.late ?? grading.late;
   if (late === undefined || grading.commit === 'before-deadline') return [];
   const { freeDays, penaltyPerDay, penaltyPerHour, maxPenalty, lastDay } = late;
@@ -249,7 +252,7 @@ function lateRules(plan: LabPlan, grading: Grading): string[] {
 function scoringRules(
   { lab, catalogue, layers, safetyCeiling, raceCeiling }: LabPlan,
   { credit }: Grading,
-): string[] {
+): Text[] {
   return [
     ...(credit === 'all-seeds' ? [] : ['The grader gives partial credit if only some seeds of a test pass.']),
     ...(catalogue.deductions
@@ -261,11 +264,7 @@ function scoringRules(
     ...(raceCeiling === undefined
       ? []
       : [msg`Code in Go that has a data race earns at most ${raceCeiling} % of the points.`]),
-    ...lab.layers.map((id) =>
-      layers === 'own'
-        ? msg`The grader runs this lab on your own ${lab.standIns?.[id] ?? id}, so hand in both.`
-        : msg`The grader runs this lab on a correct ${id}, so a bug in yours costs no points here.`,
-    ),
+    ...layerRules(lab, layers),
   ];
 }
 

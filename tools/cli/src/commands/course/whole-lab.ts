@@ -1,9 +1,10 @@
 /* A lab's terms over several weeks. */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { partOfTest, testsOf } from '@lockstep/runs';
 import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 import type { RecordedCourseTerms } from '../../grading/course-terms.ts';
 import type { PreviousCourse } from './previous.ts';
+import { sentencesOf } from '../../labs/course-scoring.ts';
 
 type Points = CourseTerms['points'];
 
@@ -27,11 +28,13 @@ export function addAssignment(terms: CourseTerms | undefined, last: RecordedCour
       ]),
     ),
     hiddenPoints: terms.hiddenPoints + last.hiddenPoints,
-    summary: [
-      ...assignments.flatMap(({ summary }) => summary),
-      msg`Each assignment is graded separately. For its points, name it: npx lockstep test ${last.assignment}`,
-    ],
-    rules: terms.rules.filter((rule) => last.rules.includes(rule)),
+    ...storedSentences(
+      [
+        ...assignments.flatMap((one) => sentencesOf(one, 'summary')),
+        msg`Each assignment is graded separately. For its points, name it: npx lockstep test ${last.assignment ?? ''}`,
+      ],
+      sentencesOf(terms, 'rules').filter((rule) => last.rules.includes(String(rule))),
+    ),
     scoring: {
       ...last.scoring,
       layers: scorings.some(({ layers }) => layers === 'own') ? 'own' : 'reference',
@@ -42,6 +45,19 @@ export function addAssignment(terms: CourseTerms | undefined, last: RecordedCour
       missing: [...new Set(scorings.flatMap(({ missing = [] }) => missing))],
       hiddenByPart: addUp(...scorings.map(({ hiddenByPart }) => hiddenByPart)),
     },
+  };
+}
+
+/** Returns a course's sentences as its file stores them: in English, with the phrases beside them. */
+export function storedSentences(
+  summary: readonly Text[],
+  rules: readonly Text[],
+): Pick<CourseTerms, 'summary' | 'rules' | 'phrases'> {
+  const messages = [...new Set([...summary, ...rules])].filter((text) => typeof text !== 'string');
+  return {
+    summary: summary.map(String),
+    rules: rules.map(String),
+    phrases: messages.map((message) => [String(message), message]),
   };
 }
 

@@ -8,7 +8,7 @@ import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { renderTable } from '../../terminal/table.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { joinTexts, msg, pluralize, withPhrase, type Text } from '@lockstep/sentences';
 import { exploreOne, type ExploringOptions } from './explore-scenario.ts';
 
 /** The options of a search for catalogued bugs. */
@@ -20,7 +20,7 @@ interface HuntOptions extends ImplementationOptions, ExploringOptions {
 interface Find {
   readonly scenario: TestInfo;
   readonly report: ExploreReport;
-  readonly message: string;
+  readonly message: Text;
 }
 
 /**
@@ -77,8 +77,8 @@ async function findBug(
     if (report === undefined) return 'interrupted';
     const stated = report.found.find(({ result }) => isStated(bug, result));
     if (stated?.result.verdict.status !== 'fail') continue;
-    const { property, message } = stated.result.verdict;
-    return { scenario, report, message: `${property}: ${message}` };
+    const { property, message, phrase } = stated.result.verdict;
+    return { scenario, report, message: joinTexts([property, withPhrase(message, phrase)], ': ') };
   }
   return undefined;
 }

@@ -48,15 +48,15 @@ export async function exploreOne(
   signal: AbortSignal,
   isWanted?: (result: Pick<Row, 'verdict'>) => boolean,
 ): Promise<ExploreReport | undefined> {
-  let saidAt = 0;
+  let printedAt = 0;
   const report = await exploreScenario({
     maxSchedules,
     stopAtFirst: all !== true && (isWanted ?? true),
     run: (schedules) =>
       runSchedules(loaded, scenario, seed, schedules, jobs, all === true ? NO_SKIPPING : {}, signal),
     onProgress: (progress) => {
-      if (progress.schedules - saidAt < SCHEDULES_BETWEEN_LINES) return;
-      saidAt = progress.schedules;
+      if (progress.schedules - printedAt < SCHEDULES_BETWEEN_LINES) return;
+      printedAt = progress.schedules;
       io.err(`${scenario.id}: ${describeReport(io, progress)}`);
     },
   });
@@ -101,7 +101,7 @@ export function describeReport(
   const parts = [
     pluralize(schedules, 'schedule'),
     msg`${classes} different orders of events`,
-    `${pluralize(crashPoints, 'crash point')} tried`,
+    msg`${pluralize(crashPoints, 'crash point')} tried`,
     msg`up to ${pluralize(deviations, 'deviation')} in one`,
     found.length === 0 ? 'no violation' : pluralize(found.length, 'violation'),
   ];

@@ -12,7 +12,7 @@ import { asInternalError } from '../../terminal/internal-error.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import { readSearchState, writeSearchState } from './search-state.ts';
 import { showFound } from './show-found.ts';
 
@@ -68,15 +68,15 @@ async function searchOnce(
   isWanted?: (result: Pick<Row, 'verdict'>) => boolean,
 ): Promise<{ readonly isInterrupted: boolean; readonly report: SearchReport<Row> }> {
   const started = performance.now();
-  let saidAt = started;
-  let keptThen = from?.kept.length ?? 0;
+  let printedAt = started;
+  let newsThen = from?.kept.length ?? 0;
   const isOver = (state: SearchState): boolean => {
     const now = performance.now();
-    if (now - saidAt >= LINE_EVERY_MS) {
-      const since = localize(io, msg`${state.news - keptThen} of them since the last line`);
+    if (now - printedAt >= LINE_EVERY_MS) {
+      const since = localize(io, msg`${state.news - newsThen} of them since the last line`);
       io.err(`${loaded.lab.id}: ${localize(io, describeState(state))}, ${since}`);
-      saidAt = now;
-      keptThen = state.news;
+      printedAt = now;
+      newsThen = state.news;
     }
     return now - started >= minutes * 60_000;
   };
@@ -112,14 +112,15 @@ async function searchForBugs(
     );
     if (isInterrupted) return EXIT.interrupted;
     if (report.found !== undefined) found++;
-    const outcome = report.found === undefined ? 'not found' : 'found';
-    io.out(`${bug.id}: ${localize(io, `${outcome} in ${pluralize(report.state.runs, 'run')}`)}`);
+    const runs = pluralize(report.state.runs, 'run');
+    const outcome = report.found === undefined ? msg`not found in ${runs}` : msg`found in ${runs}`;
+    io.out(`${bug.id}: ${localize(io, outcome)}`);
   }
   io.out(io.colors.bold(localize(io, msg`${found} of ${pluralize(catalogue.length, 'bug')} found.`)));
   return found === catalogue.length ? EXIT.ok : EXIT.failed;
 }
 
-function describeState({ runs, news }: SearchState): string {
+function describeState({ runs, news }: SearchState): Text {
   return msg`${pluralize(runs, 'run')}, ${news} with new behavior`;
 }
 

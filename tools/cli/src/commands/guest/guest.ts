@@ -1,5 +1,5 @@
-import { msg } from '@lockstep/sentences';
-import { messageOf, readLimited } from '@lockstep/files';
+import { msg, type Text } from '@lockstep/sentences';
+import { readLimited } from '@lockstep/files';
 import {
   createMachine,
   MachineError,
@@ -16,7 +16,7 @@ import { localize, type Io } from '../../terminal/io.ts';
 const DISK_SECTORS = 128;
 
 /** An ELF file can be far larger than the machine's memory, because of its debugging information. */
-export const IMAGE_LIMIT = { mib: 256, of: 'a guest image' } as const;
+export const IMAGE_LIMIT = { mib: 256, name: 'the limit for a guest image' } as const;
 
 /** The options of `lockstep guest run`. */
 export interface GuestRunOptions {
@@ -48,8 +48,7 @@ function load(file: string, memory: number): Machine {
       diskSectors: DISK_SECTORS,
     });
   } catch (error) {
-    const why: string = `${file}: ${messageOf(error)}`;
-    if (error instanceof MachineError) throw new UsageError(why);
+    if (error instanceof MachineError) throw new UsageError(`${file}: ${error.message}`);
     if (error instanceof Error && 'code' in error)
       throw new UsageError(msg`Can't read ${file} (${String(error.code)}).`);
     throw error;
@@ -117,8 +116,8 @@ function transfer({ id, sector, sectors, data }: DiskRequest, disk: Uint8Array):
   return { kind: 'disk', id, ok: true };
 }
 
-function count(machine: Machine): string {
-  return `${machine.instructionCount.toLocaleString('en')} instructions`;
+function count(machine: Machine): Text {
+  return msg`${machine.instructionCount.toLocaleString('en')} instructions`;
 }
 
 function hex(word: number): string {

@@ -8,8 +8,10 @@ import { isLabInGo } from '../../labs/go-course.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { formatPoints, renderTable } from '../../terminal/table.ts';
-import { pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import { showOverview, showSteps } from './progress.ts';
+import { sentencesOf } from '../../labs/course-scoring.ts';
+import { partTitle } from '../../code/progress-table.ts';
 
 /** A narrower column would break most words. */
 const NARROWEST = 12;
@@ -96,18 +98,20 @@ function describe(all: readonly LabInfo[]): z.infer<typeof labsSchema> {
 function showTests(io: Io, lab: LabInfo): void {
   const tests = lab.parts.flatMap((part) => part.tests);
   const points = tests.reduce((total, test) => total + test.points, 0);
-  const below = lab.layers.length === 0 ? '' : `, on ${ownLayersOf(lab).join(', ')}`;
-  const size = `${pluralize(tests.length, 'test')}, ${formatPoints(points)} points`;
-  const head = `${lab.entry} (contract ${lab.contract}${below}), ${size}`;
+  const size = msg`${pluralize(tests.length, 'test')}, ${formatPoints(points)} points`;
+  const head =
+    lab.layers.length === 0
+      ? msg`${lab.entry} (contract ${lab.contract}), ${size}`
+      : msg`${lab.entry} (contract ${lab.contract}, on ${ownLayersOf(lab).join(', ')}), ${size}`;
   io.out(`${io.colors.bold(lab.id)}  ${localize(io, lab.title)}: ${localize(io, head)}`);
-  for (const sentence of lab.course?.summary ?? []) io.out(localize(io, sentence));
+  for (const sentence of sentencesOf(lab.course, 'summary')) io.out(localize(io, sentence));
   const parts = [...(lab.firstSteps === undefined ? [] : [lab.firstSteps]), ...lab.parts];
   const idWidth = Math.max(...parts.flatMap((part) => part.tests.map(({ id }) => `  ${id}`.length)));
   const room = io.columns - idWidth - '  points  '.length;
-  const fitted = (text: string, width: number): string[] =>
+  const fitted = (text: Text, width: number): string[] =>
     io.isTerminal === true ? wrap(localize(io, text), Math.max(width, NARROWEST)) : [localize(io, text)];
   const rows = parts.flatMap((part) => [
-    ...fitted(`Part ${part.id}: ${part.title}`, idWidth).map((line) => [io.colors.bold(line), '', '']),
+    ...fitted(partTitle(part), idWidth).map((line) => [io.colors.bold(line), '', '']),
     ...part.tests.map(({ id, title, points: worth }) => [
       `  ${id}`,
       formatPoints(worth),

@@ -76,7 +76,7 @@ function showWayOn(io: Io, lab: LabInfo, work: Work | undefined): void {
   );
   if (progress.hasOutdatedPoints)
     io.out(fitted(io, localize(io, 'Some of these points are for tests that passed earlier, but fail now.')));
-  if (progress.next === undefined) return io.out(localize(io, `Next: ${nextCommand(io, test)}`));
+  if (progress.next === undefined) return io.out(localize(io, msg`Next: ${nextCommand(io, test)}`));
   io.out(localize(io, msg`To read step ${progress.next}: ${readCommand(io, lab, progress.next)}`));
   io.out(localize(io, msg`To continue: ${resume}`));
 }

@@ -31,7 +31,7 @@ import { existsSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import { basename, join, resolve } from 'node:path';
 import * as z from 'zod';
-import { withPaths } from '../../code/cited-files.ts';
+import { messageWithPaths } from '../../code/cited-files.ts';
 import { chooseCode } from '../../code/choose-code.ts';
 import { loadLayers } from '../../code/layers.ts';
 import { chooseTests, generalOf, usableLabs } from '../../labs/choose.ts';
@@ -45,7 +45,7 @@ import { defaultJobs } from '../../terminal/options.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { shortPath } from '../../terminal/shell.ts';
 import { renderTable } from '../../terminal/table.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, textOfError } from '@lockstep/sentences';
 
 /** The format version of `lockstep mutants --json`. */
 export const MUTANTS_VERSION = 'lockstep-mutants/1';
@@ -139,8 +139,8 @@ export async function mutants(io: Io, labId: string, options: MutantsOptions): P
   const tests = options.general === true ? generalOf(lab, inParts) : inParts;
   const seeds = Array.from({ length: options.seeds }, (_, i) => localSeed(i));
   const progress = new Progress(io, 'mutants', 'mutants');
-  const size = `${pluralize(chosen.length, 'mutant')} of ${all.length}, ${pluralize(seeds.length, 'seed')} per test`;
-  progress.line(`${lab.id} on ${visibleText(impl ?? 'reference')}: ${size}`);
+  const size = msg`${pluralize(chosen.length, 'mutant')} of ${all.length}, ${pluralize(seeds.length, 'seed')} per test`;
+  progress.line(`${lab.id} on ${visibleText(impl ?? 'reference')}: ${localize(io, size)}`);
   progress.planned(chosen.length);
   const { found, isInterrupted } = await interruptible(async (signal) => {
     const given = { sources, tests, seeds, jobs: options.jobs ?? defaultJobs(), signal };
@@ -169,7 +169,7 @@ async function readSolution(impl: string, lab: LabInfo): Promise<ReferenceSource
   const read = await readSubmission({ name: basename(resolve(impl)), path: impl }, { isOwn: true });
   if (!read.ok) throw new UsageError(read.message);
   const built = await buildSources(read.sources, lab);
-  if (!built.ok) throw new UsageError(withPaths(built.message, [impl]));
+  if (!built.ok) throw new UsageError(messageWithPaths(built.message, [impl]));
   return solutionSources(read.sources, lab);
 }
 
@@ -200,19 +200,19 @@ async function huntOrExplain(
   } catch (error) {
     if (!(error instanceof UnusableSuiteError)) throw error;
     if (impl === undefined || error.cause === undefined) throw asInternalError(error.message);
-    throw new UsageError(msg`Mutants need a solution that passes, but ${visibleText(error.message)}`);
+    throw new UsageError(msg`Mutants need a solution that passes, but ${textOfError(error)}`);
   }
 }
 
 /** Our longest list has 140 KiB. */
-export const EXPLAINED_LIMIT = { mib: 16, of: 'a list of explained mutants' } as const;
+export const EXPLAINED_LIMIT = { mib: 16, name: 'the limit for a list of explained mutants' } as const;
 
 function readList(file: string): readonly ExplainedGroup[] {
-  if (!existsSync(file)) throw new UsageError(`There is no file ${shortPath(file)}.`);
+  if (!existsSync(file)) throw new UsageError(msg`There is no file ${shortPath(file)}.`);
   try {
     return parseExplained(readLimited(file, EXPLAINED_LIMIT).toString(), shortPath(file));
   } catch (error) {
-    if (error instanceof MalformedMutantListError) throw new UsageError(error.message);
+    if (error instanceof MalformedMutantListError) throw new UsageError(textOfError(error));
     throw error;
   }
 }
@@ -253,7 +253,7 @@ function readSurvivors(file: string): ReadonlySet<string> {
   try {
     data = readJson(resolve(file), RESULTS_LIMIT);
   } catch (error) {
-    throw new UsageError(msg`--again: can't read ${file}: ${(error as Error).message}.`);
+    throw new UsageError(msg`--again: can't read ${file}: ${textOfError(error)}.`);
   }
   const parsed = mutantsSchema.safeParse(data);
   if (!parsed.success) {

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError } from '@lockstep/sentences';
 import { writeFolder, writeWhole, type WriteOptions } from '@lockstep/files';
 import { workFolder } from '@lockstep/runs';
 import { IS_CHECKOUT, REPO_ROOT, type LabInfo } from '@lockstep/test-harness/runner';
@@ -127,7 +127,7 @@ export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}
   };
   const written = addFiles(target, files, { isPrivate: true });
   showWritten(io, target, written);
-  io.out(localize(io, `Next: write tests in ${join(shortPath(target), 'hidden.ts')}, and run`));
+  io.out(localize(io, msg`Next: write tests in ${join(shortPath(target), 'hidden.ts')}, and run`));
   const file = shellWord(join(shortPath(target), 'hidden.ts'));
   const work = resolve(begunWork(lab));
   const impl = existsSync(join(work, lab.entry)) ? ` --impl ${shellWord(shortPath(work))}` : '';
@@ -152,7 +152,7 @@ export async function addOwnTest(io: Io, labId: string, folder: string | undefin
     ...vitestFiles(lab, target),
   });
   showWritten(io, target, written);
-  io.out(localize(io, `Next: write tests in ${join(shortPath(target), sample)}, and run`));
+  io.out(localize(io, msg`Next: write tests in ${join(shortPath(target), sample)}, and run`));
   io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shown} --part ${OWN_PART}`)}`);
   return EXIT.ok;
 }
@@ -220,7 +220,7 @@ function addFiles(
     if (existsSync(target)) fill(target);
     else writeFolder(target, fill, options);
   } catch (error) {
-    throw new UsageError(`Can't write to ${shortPath(target)}: ${(error as Error).message}`);
+    throw new UsageError(msg`Can't write to ${shortPath(target)}: ${textOfError(error)}`);
   }
   return { added, updated, kept };
 }
@@ -241,10 +241,16 @@ function showNext(io: Io, lab: LabInfo, target: string): void {
   const tests = hasSteps ? '--watch --advance' : `--part ${part} --watch`;
   const command = nextCommand(io, `test ${lab.id} --impl ${shellWord(path)} ${tests}`);
   if (hasSteps && isStarted(lab, target)) return io.out(localize(io, msg`To continue: ${command}`));
-  const what = lab.firstSteps === undefined ? `write ${join(path, lab.entry)}` : 'follow its first steps';
+
   const handout = join('labs', lab.id, 'README.md');
   // A course keeps its handouts outside the installed package.
   const shown = existsSync(handout) ? handout : shortPath(join(lab.folder, 'README.md'));
-  io.out(localize(io, `Next: open ${shown}, ${what}, and see what passes:`));
+  // The file's name is part of the sentence, because each language has its own handout.
+  const folder = shown.slice(0, -'README.md'.length);
+  const next =
+    lab.firstSteps === undefined
+      ? msg`Next: open ${folder}README.md, write ${join(path, lab.entry)}, and see what passes:`
+      : msg`Next: open ${folder}README.md, follow its first steps, and see what passes:`;
+  io.out(localize(io, next));
   io.out(`  ${command}`);
 }

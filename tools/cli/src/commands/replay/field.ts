@@ -33,7 +33,7 @@ export async function listField(
   known?: Failure,
 ): Promise<Row | undefined> {
   const row = await interruptible((signal) =>
-    whileRecording(io, `recording ${asked.test}`, () =>
+    whileRecording(io, msg`recording ${asked.test}`, () =>
       runForHistory(loaded, asked, query, { signal }, known),
     ),
   );

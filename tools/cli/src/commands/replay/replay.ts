@@ -167,7 +167,7 @@ async function fieldOfFile(
     if (!isTestGone && (await hasSavedCode(failure, file)))
       return runOfFile(io, failure, file, { ...choice, recorded: true });
     if (failure.lines?.changes === undefined) throw error;
-    io.err(localize(io, error.message));
+    io.err(localize(io, error.text));
     return undefined;
   });
   if (wanted === undefined) {
@@ -199,7 +199,7 @@ function showHeadline(
 ): number {
   io.out(
     io.colors.red(
-      `✗ ${localize(io, `${test}, seed ${visibleText(seed)}: `)}${localize(io, headline(verdict))}`,
+      `✗ ${localize(io, msg`${test}, seed ${visibleText(seed)}: `)}${localize(io, headline(verdict))}`,
     ),
   );
   return EXIT.failed;
@@ -223,7 +223,7 @@ function execute(
 ): Promise<Row | undefined> {
   if (stop === undefined)
     return interruptible((signal) =>
-      whileRecording(io, `recording ${asked.test}`, (onVerdict) => record(signal, onVerdict)),
+      whileRecording(io, msg`recording ${asked.test}`, (onVerdict) => record(signal, onVerdict)),
     );
   io.err(
     localize(io, 'Waiting for a debugger: attach an editor to the address below, or open chrome://inspect.'),

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { hasMark, isSameFile, writeWhole } from '@lockstep/files';
 import { engine, failureContext, toJson, type LoadedImplementation } from '@lockstep/runs';
 import { shrinkFailure } from '@lockstep/runs/failures/shrink-failure';
@@ -69,7 +69,8 @@ export async function shrinkAndShow(
   const target = shrunkFileFor(file);
   await writeAndShow(io, failure, loaded, shrunk, target, isInterrupted || limit.aborted);
   if (!isInterrupted) return EXIT.failed;
-  io.err(`lockstep: interrupted; the smallest run so far is in ${target}. Shrink that file to continue.`);
+  const note = msg`interrupted; the smallest run so far is in ${target}. Shrink that file to continue.`;
+  io.err(`lockstep: ${localize(io, note)}`);
   return EXIT.interrupted;
 }
 
@@ -129,28 +130,28 @@ function isSmaller({ before, after }: ShrinkResult): boolean {
 
 /** Returns a function that prints progress from time to time. */
 function progressPrinter(io: Pick<Io, 'err' | 'say'>): (progress: ShrinkProgress) => void {
-  let told = { runs: 0, atMs: performance.now() };
+  let printed = { runs: 0, atMs: performance.now() };
   return (progress) => {
     const now = { runs: progress.runs, atMs: performance.now() };
-    if (now.runs - told.runs < PROGRESS_EVERY.runs && now.atMs - told.atMs < PROGRESS_EVERY.ms) return;
-    told = now;
+    if (now.runs - printed.runs < PROGRESS_EVERY.runs && now.atMs - printed.atMs < PROGRESS_EVERY.ms) return;
+    printed = now;
     io.err(localize(io, msg`shrinking: ${describeProgress(progress)} (Ctrl-C keeps the smallest so far)`));
   };
 }
 
 /** Describes the sizes before and after shrinking. */
-function describeShrunk(before: ReadingSize, after: ReadingSize, runs: number): string {
+function describeShrunk(before: ReadingSize, after: ReadingSize, runs: number): Text {
   return msg`${describeReading(before)} before; ${describeReading(after)} now (${runs} runs).`;
 }
 
-function describeReading(size: ReadingSize): string {
-  return `${size.rows} rows of ${describeSize(size)}, ${size.nodes} nodes`;
+function describeReading(size: ReadingSize): Text {
+  return msg`${size.rows} rows of ${describeSize(size)}, ${size.nodes} nodes`;
 }
 
-function describeProgress({ runs, step, before, now }: ShrinkProgress): string {
-  return `${runs} runs, ${describeSize(before)} → ${describeSize(now)}; ${step}`;
+function describeProgress({ runs, step, before, now }: ShrinkProgress): Text {
+  return msg`${runs} runs, ${describeSize(before)} → ${describeSize(now)}; ${step}`;
 }
 
-function describeSize({ events, faults, simulatedMs }: RunSize): string {
-  return `${events} events, ${faults} faults, ${(simulatedMs / 1000).toFixed(2)} s`;
+function describeSize({ events, faults, simulatedMs }: RunSize): Text {
+  return msg`${events} events, ${faults} faults, ${(simulatedMs / 1000).toFixed(2)} s`;
 }

@@ -35,7 +35,7 @@ export async function buildSite(ids: readonly string[], hasSolutions: boolean): 
   const named = ids.map((id) => findLab(all, id));
   const needed = named.flatMap((lab) => [lab.id, ...lab.layers, ...ownLayersOf(lab)]);
   const labs = all.filter(({ id }) => ids.length === 0 || needed.includes(id));
-  const shelf = new ReferenceCache(engine, all);
+  const references = new ReferenceCache(engine, all);
   const shown = new ShownRuns(hasSolutions ? labs : []);
   const help = new Map(hasSolutions ? labs.flatMap(helpFor) : []);
   const data = new Map<string, unknown>([...help, ['test-types.json', testTypes(labs)]]);
@@ -55,7 +55,7 @@ export async function buildSite(ids: readonly string[], hasSolutions: boolean): 
       data.set(`${language}/${name}`, content);
   for (const [name, content] of await lessonFiles(all, labs)) data.set(name, content);
   for (const { id } of hasSolutions ? labs.filter(hasReference) : [])
-    data.set(referenceAsset(id), await publishedCode(await shelf.bundle(id)));
+    data.set(referenceAsset(id), await publishedCode(await references.bundle(id)));
   for (const [lab, bug] of shown.bugs())
     data.set(referenceAsset(lab.id, bug), await faultyCode(all, lab, bug));
   return assembleSite(sitePrograms(labs), data);

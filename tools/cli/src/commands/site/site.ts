@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError } from '@lockstep/sentences';
 import { checkOutput, checkOutputFolder, isTemporaryName, writeWhole } from '@lockstep/files';
 import { engine } from '@lockstep/runs';
 import { ASSETS, GENERATOR, isAsset, serveSite } from '@lockstep/site';
@@ -57,7 +57,7 @@ export async function site(
   }
   const server = await serveSite(files, port).catch((error: NodeJS.ErrnoException) => {
     throw new UsageError(
-      msg`Can't use port ${port} (${error.code}). If the site is already running, open it there. You can
+      msg`Can't use port ${port} (${String(error.code)}). If the site is already running, open it there. You can
           choose another --port, but your saved work won't be available on it.`,
     );
   });
@@ -105,6 +105,6 @@ function write(folder: string, files: ReadonlyMap<string, string>): void {
         rmSync(join(folder, ASSETS, name));
     rmSync(join(folder, UNFINISHED), { force: true });
   } catch (error) {
-    throw new UsageError(msg`${shortPath(folder)} cannot be written: ${(error as Error).message}`);
+    throw new UsageError(msg`${shortPath(folder)} cannot be written: ${textOfError(error)}`);
   }
 }

@@ -1,11 +1,11 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { checkOutput, hasMark } from '@lockstep/files';
 import { otherVersions } from '@lockstep/grader/read/download/other-versions';
 import { engine, locateEntry, otherLanguage, testsOf, workFolder } from '@lockstep/runs';
 import { ARCHIVE_START, archiveOf, submittedFiles, withLayers } from '@lockstep/handouts/archive';
 import type { Sources } from '@lockstep/test-harness/load';
 import { LANGUAGE_FILES, readSubmission, type Bundle, type LabInfo } from '@lockstep/test-harness/runner';
-import { visibleText } from '@lockstep/test-harness/text';
+import { visibleLines, visibleText } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
 import { existsSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,7 +13,7 @@ import { basename, join, posix, resolve } from 'node:path';
 import { chooseCode } from '../../code/choose-code.ts';
 import { failuresOfCode, knownFailures } from '../../code/known-failures.ts';
 import { layersToHandIn, loadLayers } from '../../code/layers.ts';
-import { withPaths } from '../../code/cited-files.ts';
+import { messageWithPaths } from '../../code/cited-files.ts';
 import { loadOtherLanguage } from '../../code/other-language.ts';
 import { isStarter } from '../../code/own-work.ts';
 import { commandName } from '../../labs/assignments.ts';
@@ -46,9 +46,9 @@ interface Packed {
   readonly listed: string;
   /** The entry files that were built. */
   readonly entries: readonly string[];
-  readonly notes: readonly string[];
+  readonly notes: readonly Text[];
   /** Reasons to think that the student meant other code. */
-  readonly doubts: readonly string[];
+  readonly doubts: readonly Text[];
   /** The lab's own code, without lower layers. */
   readonly bundle: Bundle | undefined;
   /** For code in Go, the lab with the tests of its year. */
@@ -84,12 +84,12 @@ export async function submit(
     showPacked(io, lab, packed, command(code), target);
     await showFailures(io, labs, packed.adapted ?? lab, packed, { ...options, impl: path });
     // A failure in the archive wouldn't be remembered for the folder in which the student fixes it.
-    const look = command(packed.adapted === undefined ? code : path);
-    io.out(`${suggestNewSeeds(io, lab)}\n  ${look} --minutes ${SEARCH_MINUTES}`);
+    const search = command(packed.adapted === undefined ? code : path);
+    io.out(`${suggestNewSeeds(io, lab)}\n  ${search} --minutes ${SEARCH_MINUTES}`);
     return EXIT.ok;
   } catch (error) {
     if (!(error instanceof BrokenWork)) throw error;
-    const refusal = msg`The grader would refuse ${shortPath(path)}: ${error.message}`;
+    const refusal = msg`The grader would refuse ${shortPath(path)}: ${error.text}`;
     io.out(`${io.colors.red('✗')} ${localize(io, refusal)}`);
     if (existsSync(target))
       io.out(localize(io, msg`${shortPath(target)} still has an earlier version of your code.`));
@@ -139,7 +139,7 @@ async function packTypeScript(places: readonly (readonly [LabInfo, string])[]): 
       .join(', '),
     entries: all.map(({ one }) => one.entry),
     notes: all.flatMap(({ sources }) =>
-      [...sources.unread].map(([name, reason]) => `Left out: ${visibleText(name)} ${reason}.`),
+      [...sources.unread].map(([name, reason]) => msg`Left out: ${visibleText(name)} ${reason}.`),
     ),
     doubts: all.flatMap(({ one, place, sources, versions }) =>
       isStarter(one, (name) => sources.files.get(name))
@@ -153,7 +153,7 @@ async function packTypeScript(places: readonly (readonly [LabInfo, string])[]): 
 async function build(
   lab: LabInfo,
   path: string,
-): Promise<{ sources: Sources; bundle: Bundle; versions: readonly string[] }> {
+): Promise<{ sources: Sources; bundle: Bundle; versions: readonly Text[] }> {
   const read = await readSubmission({ name: basename(path), path }, { isOwn: true });
   if (!read.ok) throw new UsageError(read.message);
   const { sources, folder = '', spelled, missing = '' } = locateEntry(lab, read.sources);
@@ -166,8 +166,7 @@ async function build(
   );
   if (problem !== undefined) throw new BrokenWork(problem);
   const built = await engine.buildSources(sources, lab);
-  if (!built.ok)
-    throw Object.assign(new BrokenWork(''), { message: withPaths(built.message, [join(path, folder)]) });
+  if (!built.ok) throw new BrokenWork(messageWithPaths(built.message, [join(path, folder)]), visibleLines);
   const others =
     doubt === undefined
       ? []

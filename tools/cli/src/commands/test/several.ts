@@ -148,7 +148,7 @@ async function showStep(
   signal: AbortSignal,
 ): Promise<SuiteOutcome | undefined> {
   if ('error' in step) {
-    if (!signal.aborted) io.err(`lockstep: ${lab.id}: ${localize(io, step.error.message)}`);
+    if (!signal.aborted) io.err(`lockstep: ${lab.id}: ${localize(io, step.error.text)}`);
     return undefined;
   }
   const showTypeErrors = startTypeCheck(io, step.suite, signal);

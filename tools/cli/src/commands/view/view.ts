@@ -103,7 +103,7 @@ function record(
   { asked }: WantedRun,
   run: (signal: AbortSignal) => Promise<Row | undefined>,
 ): Promise<Row | undefined> {
-  return interruptible((signal) => withStatusMessage(io, `recording ${asked.test}`, run(signal)));
+  return interruptible((signal) => withStatusMessage(io, msg`recording ${asked.test}`, run(signal)));
 }
 
 async function viewRun(

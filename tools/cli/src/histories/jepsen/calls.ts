@@ -1,9 +1,10 @@
+import type { Text } from '@lockstep/sentences';
 import { UnusableEntry, type Entry } from './entries.ts';
 
 /** An invocation together with its completion. */
 export interface Call {
   /** The place of the entry that has the value. */
-  readonly place: string;
+  readonly place: Text;
   readonly process: number | string;
   readonly f: string;
   /** The `key` field, which some tests have. */
@@ -33,7 +34,10 @@ export function callsOf(entries: readonly Entry[]): Call[] {
     const begun = calls[position];
     if (type === 'invoke') {
       if (begun !== undefined)
-        throw new UnusableEntry(place, `process ${process} is still running its operation of ${begun.place}`);
+        throw new UnusableEntry(
+          place,
+          `process ${process} is still running its operation of ${String(begun.place)}`,
+        );
       running.set(process, position);
       calls.push(invoked(entry, process, index));
     } else if (type === 'ok' || type === 'fail') {

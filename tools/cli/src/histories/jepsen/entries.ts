@@ -1,4 +1,5 @@
 import { HISTORY_LIMITS, limitMessage } from '@lockstep/linearizability';
+import { msg, type Text } from '@lockstep/sentences';
 import { shapeOfJson } from '@lockstep/test-harness/text';
 // The package's index has only the parser for whole strings, which reports neither lines nor unclosed brackets.
 import { EDNListParser } from 'edn-data/dist/parse.js';
@@ -16,16 +17,16 @@ const PIECE_CHARACTERS = 4096;
 /** One map of a Jepsen history: an invocation, a completion or an action of the nemesis. */
 export interface Entry {
   /** Where it is in the file, such as `line 4`. */
-  readonly place: string;
+  readonly place: Text;
   readonly fields: ReadonlyMap<unknown, unknown>;
 }
 
 /** Something in a Jepsen history that we can't read or judge. */
 export class UnusableEntry extends Error {
   override readonly name = 'UnusableEntry';
-  readonly place: string;
+  readonly place: Text;
 
-  constructor(place: string, reason: string) {
+  constructor(place: Text, reason: string) {
     super(reason);
     this.place = place;
   }
@@ -45,11 +46,11 @@ export function jepsenSyntax(head: string): Syntax | undefined {
 /** Parses a history, which is a series of maps or one collection of them. Keywords become strings. */
 export function entriesOf(text: string, syntax: Syntax): Entry[] {
   if (syntax === 'log')
-    throw new UnusableEntry('line 1', "this is Jepsen's log; check the history.edn in the same folder");
+    throw new UnusableEntry(msg`line ${1}`, "this is Jepsen's log; check the history.edn in the same folder");
   const lines = text.split(/\r\n|\r|\n/, JEPSEN_LIMITS.lines + 1);
   if (lines.length > JEPSEN_LIMITS.lines)
     throw new UnusableEntry(
-      `line ${lines.length}`,
+      msg`line ${lines.length}`,
       limitMessage('the file has', JEPSEN_LIMITS.lines, 'lines'),
     );
   if (syntax === 'edn') return ednEntries(withoutBrackets(lines));
@@ -60,22 +61,22 @@ export function entriesOf(text: string, syntax: Syntax): Entry[] {
       .startsWith('[') === true;
   return isArray
     ? arrayEntries(lines.join('\n'))
-    : lines.flatMap((line, i) => lineEntry(line, `line ${i + 1}`));
+    : lines.flatMap((line, i) => lineEntry(line, msg`line ${i + 1}`));
 }
 
-function lineEntry(line: string, place: string): Entry[] {
+function lineEntry(line: string, place: Text): Entry[] {
   return line.trim() === '' ? [] : [entryOf(parseJson(line, place, 1), place)];
 }
 
 function arrayEntries(text: string): Entry[] {
   const items = parseJson(text, 'the array', 2) as readonly unknown[];
-  return items.map((item, i) => entryOf(item, `entry ${i + 1}`));
+  return items.map((item, i) => entryOf(item, msg`entry ${i + 1}`));
 }
 
 const TOO_DEEP = limitMessage('a value is nested', HISTORY_LIMITS.depth, 'levels deep');
 
 /** @param around how many brackets are open where an entry's value begins. */
-function parseJson(text: string, place: string, around: number): unknown {
+function parseJson(text: string, place: Text, around: number): unknown {
   if (shapeOfJson(text).depth > around + HISTORY_LIMITS.depth) throw new UnusableEntry(place, TOO_DEEP);
   try {
     return JSON.parse(text);
@@ -92,7 +93,7 @@ function withoutBrackets(lines: readonly string[]): readonly string[] {
   if (!opening.test(lines[first] ?? '')) return lines;
   const closing = closingIn(lines[last] ?? '');
   if (closing === undefined)
-    throw new UnusableEntry(`line ${last + 1}`, 'the file ends before its first bracket is closed');
+    throw new UnusableEntry(msg`line ${last + 1}`, 'the file ends before its first bracket is closed');
   const cut = lines.with(last, lines[last]?.slice(0, closing) ?? '');
   return cut.with(first, cut[first]?.replace(opening, '') ?? '');
 }
@@ -159,7 +160,7 @@ function ednEntries(lines: readonly string[]): Entry[] {
     // Knossos and newer versions of Jepsen print an operation as a record.
     tagHandlers: { 'jepsen.history.Op': (map) => map, 'knossos.op.Op': (map) => map },
   });
-  const parse = (text: string, place: string): unknown[] => {
+  const parse = (text: string, place: Text): unknown[] => {
     try {
       return parser.next(text) as unknown[];
     } catch (error) {
@@ -170,20 +171,20 @@ function ednEntries(lines: readonly string[]): Entry[] {
   let unfinished = 1;
   parser.next('(');
   for (const [i, line] of lines.entries()) {
-    const place = `line ${i + 1}`;
+    const place = msg`line ${i + 1}`;
     for (const value of parse(`${line}\n`, place)) {
       entries.push(entryOf(value, place));
       unfinished = i + 2;
     }
     if (parser.isDone()) throw new UnusableEntry(place, 'not valid EDN');
   }
-  parse(')', `line ${unfinished}`);
+  parse(')', msg`line ${unfinished}`);
   if (!parser.isDone())
-    throw new UnusableEntry(`line ${unfinished}`, 'a bracket or a string is never closed');
+    throw new UnusableEntry(msg`line ${unfinished}`, 'a bracket or a string is never closed');
   return entries;
 }
 
-function entryOf(value: unknown, place: string): Entry {
+function entryOf(value: unknown, place: Text): Entry {
   const isObject = typeof value === 'object' && value !== null;
   const fields: Entry['fields'] =
     value instanceof Map ? value : new Map(isObject ? Object.entries(value) : []);

@@ -1,4 +1,5 @@
 import type { Operation, SomeFormat } from '@lockstep/linearizability';
+import type { Text } from '@lockstep/sentences';
 import type { Call } from './calls.ts';
 import { UnusableEntry } from './entries.ts';
 
@@ -87,7 +88,7 @@ function isPair(value: unknown): value is readonly [unknown, unknown] {
 }
 
 /** Rejects an integer that the parser has rounded, because it might now equal another one. */
-function exact(value: unknown, place: string): unknown {
+function exact(value: unknown, place: Text): unknown {
   if (Array.isArray(value)) return value.map((item) => exact(item, place));
   const plain = typeof value === 'bigint' ? Number(value) : value;
   if (Number.isInteger(plain) && !Number.isSafeInteger(plain))
@@ -95,7 +96,7 @@ function exact(value: unknown, place: string): unknown {
   return plain;
 }
 
-function textOf(key: unknown, place: string): string {
+function textOf(key: unknown, place: Text): string {
   return JSON.stringify(exact(key, place), (_, item: unknown) => {
     if (typeof item === 'bigint') return String(item);
     return item instanceof Map || item instanceof Set ? [...item] : item;

@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import type { Row } from '@lockstep/test-harness/runner';
 import { localize, type Io } from '../../terminal/io.ts';
 import { Progress } from '../../terminal/progress.ts';
@@ -26,7 +27,7 @@ export function announceSoon(io: Io, progress: Progress, row: Row): NodeJS.Timeo
 /** Waits for a recording. If that is slow, prints the verdict that `record` has passed to its callback. */
 export function whileRecording<T>(
   io: Io,
-  what: string,
+  what: Text,
   record: (onVerdict: (row: Row) => void) => Promise<T>,
 ): Promise<T> {
   const progress = new Progress(io, localize(io, what));

@@ -1,4 +1,5 @@
 import { engine, recordFailures } from '@lockstep/runs';
+import { msg } from '@lockstep/sentences';
 import type { Row } from '@lockstep/test-harness/runner';
 import type { Failure } from '@lockstep/test-harness/trace';
 import { showFailure } from '../../failures/failure-view.ts';
@@ -89,7 +90,7 @@ export async function saveFailures(
     if (defect !== undefined && !signal.aborted) throw asInternalError(defect);
     return [...ofLab.failures, ...ofUser.failures];
   };
-  const what = failing.length === 1 ? `recording ${failing[0]?.test}` : 'recording the failures';
+  const what = failing.length === 1 ? msg`recording ${failing[0]?.test ?? ''}` : 'recording the failures';
   const failures = await whileRecording(io, what, (onVerdict) => {
     if (isRecorded && failing[0] !== undefined) onVerdict(failing[0]);
     return record();

@@ -1,4 +1,5 @@
 import { keyOf, type RunRequest } from '@lockstep/runs';
+import { msg } from '@lockstep/sentences';
 import type { Row, TestInfo } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { describeFailure, wrap } from '@lockstep/test-harness/trace';
@@ -38,7 +39,7 @@ export function earlyReport(io: Io, row: Row, command?: string): string[] {
   const { test, seed, verdict } = row;
   if (verdict.status === 'pass' || isNotImplemented(row)) return [];
   const { name, summary } = describeFailure({ verdict, seed }, (text) => localize(io, text));
-  const title = `✗ ${localize(io, `${test}, seed ${visibleText(seed)}: `)}${name}`;
+  const title = `✗ ${localize(io, msg`${test}, seed ${visibleText(seed)}: `)}${name}`;
   // A list of goroutines begins with a heading, not with a place.
   const text = `${summary} ${verdict.stack?.match(/^.*:\d.*/)?.[0] ?? ''}`;
   return [

@@ -1,4 +1,5 @@
 import { engine, jobBase, keyOf, runMany } from '@lockstep/runs';
+import { msg } from '@lockstep/sentences';
 import { ChildKeeper, type Row } from '@lockstep/test-harness/runner';
 import { visibleText } from '@lockstep/test-harness/text';
 import { showLogs } from '../../failures/events.ts';
@@ -26,7 +27,7 @@ export async function showAllLogs(
       keepers: isOwn ? [] : [keeper],
     });
     for (const row of recorded.rows.filter(({ trace }) => trace?.some(({ kind }) => kind === 'log'))) {
-      io.out(io.colors.bold(`=== ${localize(io, `${id}, seed ${visibleText(seed)}: `)}`.trimEnd()));
+      io.out(io.colors.bold(`=== ${localize(io, msg`${id}, seed ${visibleText(seed)}: `)}`.trimEnd()));
       showLogs(io, row);
       isSilent = false;
     }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { localSeed, jobBase, type LoadedImplementation, type RunRequest } from '@lockstep/runs';
 import type { ChildKeeper, CoursePackage, LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { OWN_PART } from '@lockstep/test-harness/suite';
@@ -34,7 +34,7 @@ export interface TestRequest extends ImplementationOptions, SeedOptions, ReportF
   readonly namesSeeds: boolean;
   /** The seeds are drawn once, so that --watch tests every change with the same runs. */
   readonly range: SeedRange;
-  readonly announce: (sentence: string) => void;
+  readonly announce: (sentence: Text) => void;
   /** Called with the failure that the output has just described, for a watch's keys. */
   readonly onFailure?: (written: WrittenFailure, loaded: LoadedImplementation) => void;
   /** Called with the step that the output has just sent the learner to, for a watch's keys. */
@@ -125,7 +125,7 @@ export async function prepareSuite(
     throw new UsageError(msg`None of the tests of ${lab.id} that you have applies to this code.`);
   const added = loaded.suites.length === 0 ? undefined : testIds(implementation.lab);
   if (added?.every((id) => testIds(lab).includes(id)) === true && loaded.lab.dialect === undefined)
-    throw new UsageError(msg`There is no test in ${options.suite?.join(', ')}.`);
+    throw new UsageError(msg`There is no test in ${(options.suite ?? []).join(', ')}.`);
   const { range } = options;
   const seeds = options.seed === undefined ? seedsOf(range) : [options.seed];
   // Stopping at a later step's test would hide the step that the student is working on.

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { UsageError } from '../../terminal/exit.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
@@ -34,6 +34,6 @@ export function requestOf(
     throw new UsageError(msg`--advance chooses the tests, so you can't combine it with --${choice}.`);
   const { jobs = defaultJobs(), bail = false, watch = false, seeds, firstSeed } = flags;
   const namesSeeds = ![seeds, firstSeed].includes(RANDOM) && ['seed', 'seeds', 'firstSeed'].some(isTyped);
-  const announce = (sentence: string): void => io.err(localize(io, sentence));
+  const announce = (sentence: Text): void => io.err(localize(io, sentence));
   return { ...flags, jobs, bail, watch, namesSeeds, range: chooseSeeds(flags), announce, io };
 }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { randomInt } from 'node:crypto';
 import { UsageError } from '../../terminal/exit.ts';
 import { DEFAULT_SEEDS, RANDOM } from '../../terminal/seed-option.ts';
@@ -32,6 +32,6 @@ export function chooseSeeds({ seeds, firstSeed }: SeedOptions): SeedRange {
 }
 
 /** Returns a line with the options that repeat these seeds. */
-export function sameSeedsAgain({ count, first }: SeedRange): string {
-  return `To repeat these seeds: --seeds ${count} --first-seed ${first}`;
+export function sameSeedsAgain({ count, first }: SeedRange): Text {
+  return msg`To repeat these seeds: --seeds ${count} --first-seed ${first}`;
 }

@@ -1,4 +1,3 @@
-import { msg } from '@lockstep/sentences';
 import { describeRaceCheck, isMapRace } from '@lockstep/runs';
 import { junitXml, type JUnitCase } from '@lockstep/test-harness/text';
 import type { SuiteReport, TestReport } from './suite-report.ts';
@@ -43,7 +42,7 @@ export function raceCases(
     return [
       {
         attributes: { classname: lab, name: 'data races' },
-        outcome: ['error', { message: describeRaceCheck(check) }],
+        outcome: ['error', { message: String(describeRaceCheck(check)) }],
       },
     ];
   return check.races
@@ -83,7 +82,7 @@ function casesOf(test: TestReport): JUnitCase[] {
       const { kind, property, message, stack = '' } = verdict;
       return { attributes, outcome: ['failure', { type: `${kind}: ${property}`, message }, stack] };
     }
-    const message = msg`void: never reached ${test.missing.join(', ')}`;
+    const message = `void: never reached ${test.missing.join(', ')}`;
     return isVoid ? { attributes, outcome: ['skipped', { message }] } : { attributes };
   });
 }

@@ -7,7 +7,7 @@ import { keepsAllPoints, notesOnPoints } from './suite-table.ts';
 /** Sums up a failing step in place of the table. The report's first sentence may have left the screen by now. */
 export function showStepSummary(io: Io, failure: Failure, results: readonly TestReport[]): void {
   const nameOf = ({ id, status, passed, runs }: TestReport): string => {
-    if (status === 'void') return localize(io, `${id} (void)`);
+    if (status === 'void') return localize(io, msg`${id} (void)`);
     return passed === 0 ? id : localize(io, msg`${id} (passes ${passed} of ${runs.length} seeds)`);
   };
   const open = results.filter(({ status }) => status === 'fail' || status === 'void');

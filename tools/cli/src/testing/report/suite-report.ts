@@ -20,6 +20,7 @@ import {
   type LoadedImplementation,
   type RaceCheck,
 } from '@lockstep/runs';
+import type { Text } from '@lockstep/sentences';
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import { failureVerdictSchema } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
@@ -114,9 +115,22 @@ export const suiteReportSchema = z.strictObject({
 });
 
 /** See {@link suiteReportSchema}. */
-export type SuiteReport = z.infer<typeof suiteReportSchema>;
+export interface SuiteReport extends Omit<z.infer<typeof suiteReportSchema>, 'tests'> {
+  readonly tests: readonly TestReport[];
+}
 /** One test of a {@link SuiteReport}. */
-export type TestReport = z.infer<typeof testReport>;
+export interface TestReport extends Omit<z.infer<typeof testReport>, 'note'> {
+  readonly note?: Text;
+}
+
+/** Returns a report as `--json` writes it, with its notes in English. */
+export function inEnglish(report: SuiteReport): z.infer<typeof suiteReportSchema> {
+  const tests = report.tests.map((test) => {
+    const { note, ...rest } = test;
+    return note === undefined ? rest : { ...test, note: String(note) };
+  });
+  return { ...report, tests };
+}
 
 /** Builds a report from the rows of a suite's runs. Points follow the settings of the course. */
 export function makeReport(

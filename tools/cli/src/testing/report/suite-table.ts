@@ -11,8 +11,11 @@ import {
 import { stripVTControlCharacters } from 'node:util';
 import { localize, type Io } from '../../terminal/io.ts';
 import { formatPoints, outOf, renderTable, type Column } from '../../terminal/table.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import { earnedBy, type SuiteReport, type TestReport } from './suite-report.ts';
+import { partTitle } from '../../code/progress-table.ts';
+import { describeVoid, quotedSituations } from '../../failures/show-pass.ts';
+import { FIRST_STEPS } from '../../labs/choose.ts';
 
 type Failed = Extract<TestReport['runs'][number]['verdict'], { readonly status: 'fail' }>;
 
@@ -127,7 +130,7 @@ function linesOf(
   isFolded: boolean,
   isNamed: boolean,
 ): Line[] {
-  const head = io.colors.bold(localize(io, `Part ${part.id}: ${part.title}`));
+  const head = io.colors.bold(localize(io, partTitle(part)));
   const failed = tests.filter(({ status }) => status === 'fail');
   // Some tests of a part pass without its work, and a few fail in ways that don't show what is missing.
   if (!isNamed && 2 * failed.filter((test) => unbegunOf(test) !== undefined).length > tests.length) {
@@ -151,7 +154,7 @@ function linesOf(
         ? msg`${pluralize(unwritten.length, 'test')} with missing behavior`
         : msg`${pluralize(unwritten.length, 'test')} not implemented`,
     },
-    { folded: passed, name: mark(io, 'pass'), result: `${pluralize(passed.length, 'test')} passed` },
+    { folded: passed, name: mark(io, 'pass'), result: msg`${pluralize(passed.length, 'test')} passed` },
   ].filter(({ folded }) => folded.length > 0);
   const isWhole = folds[0]?.folded.length === tests.length;
   const sums = folds.map(({ folded, name, result }): Line => ({
@@ -210,10 +213,10 @@ function whyAllPoints(io: Io, { test }: Line): string[] {
   return wrap(localize(io, test.note), io.columns - BELOW.length).map((line) => BELOW + line);
 }
 
-function noteOnVoidRun({ id, status, runs, missing }: TestReport): string[] {
+function noteOnVoidRun({ id, status, runs, missing }: TestReport): Text[] {
   const seed = runs.find((run) => run.void)?.seed;
   if (seed === undefined || status === 'fail') return [];
-  const what = `"${missing.join('", "')}"`;
+  const what = quotedSituations(missing);
   return status === 'pass'
     ? [msg`${id}: seed ${seed} never reached ${what}. Another seed replaced each void run, as in the grader.`]
     : [msg`${id}: the first void run has seed ${seed}.`];
@@ -222,10 +225,12 @@ function noteOnVoidRun({ id, status, runs, missing }: TestReport): string[] {
 /** Explains why failed tests keep points. A student can't act on a note about a test that passes. */
 export function notesOnPoints(io: Io, tests: readonly TestReport[]): string[] {
   const failed = tests.filter(({ status }) => status !== 'pass');
-  return [...new Set(failed.flatMap(({ note }) => note ?? []))].map((note) => {
-    const ids = failed.flatMap((test) => (test.note === note ? test.id : []));
-    return `${ids.join(', ')}: ${localize(io, note)}`;
-  });
+  const notes = failed.flatMap(({ id, note }) =>
+    note === undefined ? [] : { id, note: localize(io, note) },
+  );
+  return [...Map.groupBy(notes, ({ note }) => note)].map(
+    ([note, own]) => `${own.map(({ id }) => id).join(', ')}: ${note}`,
+  );
 }
 
 function widthOf(cell: string): number {
@@ -239,7 +244,7 @@ function mark({ colors, ascii }: Io, status: TestReport['status']): string {
 }
 
 function resultOf(io: Io, test: TestReport, failing: readonly Row[]): string {
-  if (test.status === 'void') return localize(io, `void: never reached "${test.missing.join('", "')}"`);
+  if (test.status === 'void') return localize(io, describeVoid(test.missing));
   if (test.status === 'not-run') return localize(io, 'not run to the end');
   const verdict = verdictOf(test);
   if (verdict === undefined) return boundsOf(io, test);
@@ -274,7 +279,16 @@ function unwrittenIn(io: Io, test: TestReport): string | undefined {
     return localize(io, msg`missing behavior: ${visibleText(message)}`);
   }
   if (verdict?.notImplemented !== true) return undefined;
-  return localize(io, msg`not implemented: ${visibleText(verdict.message)}`);
+  return localize(io, describeUnimplemented(visibleText(verdict.message)));
+}
+
+/** The message comes from the student's code, so it has no phrase. Our starters word it as "Raft part A: elections". */
+function describeUnimplemented(message: string): Text {
+  const [, lab, part = '', what = ''] = /^(.+?) part (\w+): (.*)$/.exec(message) ?? [];
+  if (lab === undefined) return msg`not implemented: ${message}`;
+  return part === FIRST_STEPS
+    ? msg`not implemented: ${lab} part 0: ${what}`
+    : msg`not implemented: ${lab} part ${part}: ${what}`;
 }
 
 /** Returns the measured value that came closest to its bound, e.g. `24 of 30 messages`. */
@@ -293,19 +307,22 @@ function boundsOf(io: Io, test: TestReport): string {
 }
 
 /** Returns the last line of the report: tests passed, points and seeds. */
-export function summaryLine(report: SuiteReport): string {
+export function summaryLine(report: SuiteReport): Text {
   const passed = report.tests.filter(({ status }) => status === 'pass').length;
   const { earned, possible } = report.points;
-  const total = `${passed} of ${pluralize(report.tests.length, 'test')} passed`;
   const unrun = report.tests.filter(({ status }) => status === 'not-run').length;
-  const rest = unrun === 0 ? '' : ` (${unrun} not run to the end)`;
-  const points =
-    possible === 0 ? '' : `, ${formatEarned(earned, possible)} of ${formatPoints(possible)} points`;
-  return `${total}${rest}${points}, with ${seedsText(report.seeds)}.`;
+  const all = pluralize(report.tests.length, 'test');
+  const tests =
+    unrun === 0
+      ? msg`${passed} of ${all} passed`
+      : msg`${passed} of ${all} passed (${unrun} not run to the end)`;
+  const seeds = seedsText(report.seeds);
+  if (possible === 0) return msg`${tests}, with ${seeds}.`;
+  return msg`${tests}, ${formatEarned(earned, possible)} of ${formatPoints(possible)} points, with ${seeds}.`;
 }
 
 /** Describes the seeds: `seed 7`, or `5 seeds (1 to 5)`. */
-export function seedsText(seeds: readonly string[]): string {
+export function seedsText(seeds: readonly string[]): Text {
   const [first = '', last = ''] = [seeds[0], seeds.at(-1)];
-  return seeds.length === 1 ? `seed ${first}` : msg`${seeds.length} seeds (${first} to ${last})`;
+  return seeds.length === 1 ? msg`seed ${first}` : msg`${seeds.length} seeds (${first} to ${last})`;
 }

@@ -8,7 +8,7 @@ import { suggestNewSeeds } from '../../labs/course-scoring.ts';
 import { describeMissing, inOurNames } from '../../labs/course-tests.ts';
 import { readSteps } from '../../labs/handout-order.ts';
 import { localize, type Io } from '../../terminal/io.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { distinctTexts, msg, pluralize } from '@lockstep/sentences';
 import { seedSearchCommand, namesTests, replayOfRun, type SuiteRun } from '../plan/prepare.ts';
 
 /** Says what to change where the code missed a demand that its own course doesn't make. */
@@ -73,10 +73,10 @@ export function showSkipped(io: Io, lab: LabInfo, choice: TestChoice): void {
 
 /** Says which of the chosen tests of MIT's didn't run here, and how others differ. */
 export function showCourseNotes(io: Io, tests: readonly CourseTest[]): void {
-  const notes = new Set(
+  const notes = distinctTexts(
     tests.flatMap((test) => (test.tests.length === 0 ? describeMissing(test) : (test.note ?? []))),
   );
-  if (notes.size > 0) io.out('');
-  for (const line of [...notes].flatMap((note) => wrap(localize(io, note), io.columns)))
+  if (notes.length > 0) io.out('');
+  for (const line of notes.flatMap((note) => wrap(localize(io, note), io.columns)))
     io.out(io.colors.yellow(line));
 }

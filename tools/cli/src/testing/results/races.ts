@@ -35,7 +35,7 @@ export async function buildAhead(suite: SuiteRun): Promise<Bundle | undefined> {
   const isNeeded = suite.loaded.lab.dialect !== undefined && race !== false && !env.includes(RACE_VARIABLE);
   if (!isNeeded || jobs === 1) return undefined;
   // A build that announces a slow step ends there. The check then builds again, and reports any error.
-  return buildForRaces(suite, assert.fail).catch(() => undefined);
+  return buildForRaces(suite, (text) => assert.fail(String(text))).catch(() => undefined);
 }
 
 async function buildForRaces(

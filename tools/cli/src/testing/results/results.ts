@@ -25,7 +25,7 @@ import { rareFailures } from '../explaining/rare-failures.ts';
 import { showFloodStop } from '../running/floods.ts';
 import { runSuite, type AwaitRuns } from '../running/run-suite.ts';
 import { showStepSummary } from '../report/step-summary.ts';
-import { makeReport, type SuiteReport, type TestReport } from '../report/suite-report.ts';
+import { inEnglish, makeReport, type SuiteReport, type TestReport } from '../report/suite-report.ts';
 import { showSuite } from '../report/suite-table.ts';
 import { showUnexecuted } from '../explaining/unexecuted.ts';
 import { firstUnimplementedPart, type UnimplementedPart } from '../explaining/unimplemented.ts';
@@ -167,6 +167,6 @@ function withFailures(report: SuiteReport, failures: readonly WrittenFailure[]):
 
 /** Writes the files of `--json` and `--junit`. */
 export function writeReports(report: SuiteReport, { json, junit, failOnRace }: TestRequest): void {
-  if (json !== undefined) writeOutput(json, toJson(report));
+  if (json !== undefined) writeOutput(json, toJson(inEnglish(report)));
   if (junit !== undefined) writeOutput(junit, toJUnit(report, failOnRace));
 }

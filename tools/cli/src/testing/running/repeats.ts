@@ -15,7 +15,7 @@ export function repeatNotes(io: Io): (repeat: RunRepeat) => string[] {
   return ({ test, seed, message, phrase, subject, isAdvice, runCpuMs }) => {
     if ((!isAdvice && runCpuMs < COSTLY_MS) || named.has(subject) || named.size === MAX_SUBJECTS) return [];
     named.add(subject);
-    const head = isAdvice ? `${test}, seed ${seed}: ` : msg`${test}, seed ${seed}, is taking a while: `;
+    const head = isAdvice ? msg`${test}, seed ${seed}: ` : msg`${test}, seed ${seed}, is taking a while: `;
     const lines = wrap(
       visibleText(localize(io, head) + localize(io, withPhrase(message, phrase))),
       io.columns,

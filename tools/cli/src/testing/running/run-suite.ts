@@ -2,7 +2,7 @@ import { engine, isVoid, jobBase, keyOf, runMany, seedsLeft, type RunRequest } f
 import type { ChildKeeper, Row } from '@lockstep/test-harness/runner';
 import { localize, type Io } from '../../terminal/io.ts';
 import { Progress } from '../../terminal/progress.ts';
-import { pluralize } from '@lockstep/sentences';
+import { msg, pluralize } from '@lockstep/sentences';
 import { isCostlyFailure, settlesTest } from '../explaining/costly-failures.ts';
 import { saveCosts, readCosts } from './costs.ts';
 import { mayStopAtFlood } from './floods.ts';
@@ -38,9 +38,11 @@ export async function runSuite(
   explain?: (row: Row) => Promise<void>,
 ): Promise<LabOutcome> {
   const { loaded, options, tests, seeds } = suite;
-  const label = `${loaded.lab.id} on ${loaded.bundle.name}`;
+  const size = pluralize(tests.length, 'test');
   const progress = new Progress(io, loaded.lab.id);
-  progress.line(localize(io, `${label}: ${pluralize(tests.length, 'test')} with ${seedsText(seeds)}`));
+  progress.line(
+    localize(io, msg`${loaded.lab.id} on ${loaded.bundle.name}: ${size} with ${seedsText(seeds)}`),
+  );
   const runs = tests.length * seeds.length;
   progress.planned(runs);
   const isUrgent = options.watch || (loaded.lab.dialect !== undefined && tests.length > 1);

@@ -111,12 +111,13 @@ export function showLastStep(io: Io, suite: SuiteRun): void {
 
 /** Says which step an advancing watch is at. */
 export function showWatchedStep(io: Io, options: TestRequest): void {
-  if (options.advance === true) io.out(localize(io, msg`Your next save tests step ${options.step}.`));
+  if (options.advance === true && options.step !== undefined)
+    io.out(localize(io, msg`Your next save tests step ${options.step}.`));
 }
 
 /** Says why an advancing watch returns to a step that has passed. */
 export function takeBackPass(io: Io, options: TestRequest): void {
-  if (options.advance !== true) return;
+  if (options.advance !== true || options.step === undefined) return;
   io.out(
     fitted(
       io,

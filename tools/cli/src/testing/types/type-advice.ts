@@ -7,7 +7,7 @@ import { codeRow } from '../../failures/code-frame.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { withStatusMessage } from '../../terminal/progress.ts';
 import { shortPath } from '../../terminal/shell.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { SuiteRun } from '../plan/prepare.ts';
 import { namesWhatIsMissing, typeErrors } from './typecheck.ts';
 
@@ -32,12 +32,21 @@ export function startTypeCheck(
     const missing = errors.filter(namesWhatIsMissing);
     list(io, "Your code uses names that don't exist here:", missing, index, folder);
     const others = errors.filter((error) => !namesWhatIsMissing(error));
-    const found = `${pluralize(others.length, 'type error')} in ${folder}`;
-    list(io, hasFailed ? `Check ${found} first:` : `${found} (the tests run anyway):`, others, index, folder);
+    list(io, titleOf(others.length, folder, hasFailed), others, index, folder);
   };
 }
 
-function list(io: Io, title: string, errors: readonly string[], index: LineIndex, folder: string): void {
+function titleOf(count: number, folder: string, hasFailed: boolean): Text {
+  if (count === 1)
+    return hasFailed
+      ? msg`Check 1 type error in ${folder} first:`
+      : msg`1 type error in ${folder} (the tests run anyway):`;
+  return hasFailed
+    ? msg`Check ${count} type errors in ${folder} first:`
+    : msg`${count} type errors in ${folder} (the tests run anyway):`;
+}
+
+function list(io: Io, title: Text, errors: readonly string[], index: LineIndex, folder: string): void {
   if (errors.length === 0) return;
   io.err(io.errColors.yellow(localize(io, title)));
   for (const error of errors.slice(0, MAX_TYPE_ERRORS)) {
