@@ -54,8 +54,11 @@ export function viewOfFailure(failure: Failure, commands: RunView['commands']): 
   };
   const view = viewOf(recorded, facts, failure);
   const left = (trace?.total ?? 0) - (trace?.events.length ?? 0);
-  const note = `Showing ${trace?.events.length ?? 0} of ${trace?.total ?? 0} events.`;
-  return { ...view, nodes: trace?.nodes ?? [], notes: left > 0 ? [note] : view.notes };
+  const shown = { ...view, nodes: trace?.nodes ?? [] };
+  if (left <= 0) return shown;
+  const known = new Phrases(view.phrases);
+  const note = known.add(msg`Showing ${trace?.events.length ?? 0} of ${trace?.total ?? 0} events.`);
+  return { ...shown, notes: [note], phrases: known.entries() };
 }
 
 /** Makes the page of a failure file for the site. If the file has no recording, the page says how to get one. */
@@ -101,6 +104,7 @@ export function viewOf(recorded: RecordedRun, facts: ViewFacts, failure?: ShownF
   const unrecorded = failure?.traceHash
     ? 'This run has no recording, so there are no events to list.'
     : 'The run crashed its process, so there is no recording.';
+  const dropped = first > 1 ? [known.add(msg`The first ${first - 1} events of this run were dropped.`)] : [];
   const roles = new Set(states.flatMap(([, , , name, value]) => (isRoleState(name) ? (value ?? []) : [])));
   return {
     ...facts,
@@ -121,7 +125,7 @@ export function viewOf(recorded: RecordedRun, facts: ViewFacts, failure?: ShownF
       ...(trace.at(-1)?.phrase?.id === 'trace/test cut short'
         ? ["The test stopped early, because it can't go on without a node that you crashed."]
         : []),
-      ...(first > 1 ? [msg`The first ${first - 1} events of this run were dropped.`] : []),
+      ...dropped,
     ],
   };
 }
@@ -176,7 +180,7 @@ function failureView(
       mistake: {
         message: mistake.message,
         ...(mistake.phrase && { phrase: mistake.phrase }),
-        headline: headline(mistake),
+        headline: String(headline(mistake)),
         atMs: mistake.atMs,
         node: mistake.node,
       },

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { Cluster } from '@lockstep/lab-raft/cluster';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
@@ -15,7 +16,7 @@ function slow(): NetworkModel {
   return {
     ...rest,
     name: `requests take ${REQUEST_MS} ms`,
-    effects: [`requests take ${REQUEST_MS} ms`],
+    effects: [msg`requests take ${REQUEST_MS} ms`],
     request(fate, draw) {
       request(fate, draw);
       fate.delayUs += REQUEST_MS * 1000;

@@ -14,7 +14,7 @@ function losingRequestsOf(node: NodeId): NetworkModel {
   const { request, ...rest } = reliable();
   return {
     ...rest,
-    name: msg`requests of ${node} get lost`,
+    name: `requests of ${node} get lost`,
     effects: [msg`all requests from ${node} are lost`],
     request(fate, draw) {
       request(fate, draw);
@@ -28,7 +28,7 @@ function losingRepliesTo(node: NodeId): NetworkModel {
   const { reply, ...rest } = reliable();
   return {
     ...rest,
-    name: msg`replies to ${node} get lost`,
+    name: `replies to ${node} get lost`,
     effects: [msg`all replies to ${node} are lost`],
     reply(fate, draw) {
       reply(fate, draw);

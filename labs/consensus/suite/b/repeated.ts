@@ -15,7 +15,7 @@ function twice(): NetworkModel {
   const { request, ...rest } = reliable();
   return {
     ...rest,
-    name: msg`requests come again after ${AGAIN_MS} ms`,
+    name: `requests come again after ${AGAIN_MS} ms`,
     effects: [msg`every request arrives again ${AGAIN_MS} ms later`],
     request(fate, draw) {
       request(fate, draw);

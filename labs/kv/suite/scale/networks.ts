@@ -16,9 +16,11 @@ function forRequests(client: NodeId, name: string, refine: NetworkModel['request
 
 /** Delivers each request of a client again after `ms`. */
 export function lateCopies(client: NodeId, ms: number): NetworkModel {
-  return forRequests(client, `requests of ${client} again after ${ms} ms`, (fate) => {
+  const name = `requests of ${client} again after ${ms} ms`;
+  const model = forRequests(client, name, (fate) => {
     fate.copies.push(fate.delayUs + 1000 * ms);
   });
+  return { ...model, copyEffects: [name] };
 }
 
 /** Silently drops a client's requests of at least `bytes`. */

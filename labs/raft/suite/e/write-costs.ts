@@ -1,4 +1,3 @@
-import { msg } from '@lockstep/sentences';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
 import { COMMAND_WRITES } from '../shared/limits.ts';
@@ -23,6 +22,6 @@ export const writeCosts = defineTest<Cluster>({
     cluster.reached('twenty commands were agreed on');
     const writes = cluster.world.counters().diskWrites - before.diskWrites;
     const atMost = COMMAND_WRITES * AGREEMENTS * cluster.size;
-    cluster.world.bound(msg`disk writes for ${AGREEMENTS} commands`, writes, { atMost, of: 'writes' });
+    cluster.world.bound(`disk writes for ${AGREEMENTS} commands`, writes, { atMost, of: 'writes' });
   },
 });

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { NodeId } from '@lockstep/api';
 import { compose, labrpc, uniformDelay } from '@lockstep/test-harness/faults';
 import type { NetworkModel } from '@lockstep/test-harness/faults';
@@ -26,19 +26,23 @@ export const distant = (): NetworkModel => compose(reliable(), uniformDelay(25, 
 
 /** Selects the replies to delay. By default, all replies are delayed. */
 interface Late {
-  readonly by?: NodeId;
-  readonly to?: NodeId;
+  readonly by?: NodeId | undefined;
+  readonly to?: NodeId | undefined;
 }
 
-const ANY = 'any server';
+function describeLate(ms: number, { by, to }: Late): Text {
+  if (by === undefined) return msg`replies from any server to ${to ?? 'any server'} are delayed by ${ms} ms`;
+  if (to === undefined) return msg`replies from ${by} to any server are delayed by ${ms} ms`;
+  return msg`replies from ${by} to ${to} are delayed by ${ms} ms`;
+}
 
 /** Delivers requests promptly, and delays the selected replies by `ms`. */
 export function lateReplies(ms: number, { by, to }: Late): NetworkModel {
   const prompt = reliable();
   return {
     ...prompt,
-    name: msg`replies of ${by ?? 'all'} to ${to ?? 'all'} after ${ms} ms`,
-    effects: [msg`replies from ${by ?? ANY} to ${to ?? ANY} are delayed by ${ms} ms`],
+    name: `replies of ${by ?? 'all'} to ${to ?? 'all'} after ${ms} ms`,
+    effects: [describeLate(ms, { by, to })],
     reply(fate, draw) {
       prompt.reply(fate, draw);
       const isLate = (by === undefined || draw.from === by) && (to === undefined || draw.to === to);
@@ -52,7 +56,7 @@ export function echoing(node: NodeId, afterMs: number): NetworkModel {
   const prompt = reliable();
   return {
     ...prompt,
-    name: msg`requests to ${node} come again after ${afterMs} ms`,
+    name: `requests to ${node} come again after ${afterMs} ms`,
     effects: [msg`every request to ${node} arrives again ${afterMs} ms later`],
     request(fate, draw) {
       prompt.request(fate, draw);
@@ -96,7 +100,7 @@ export function losingLarge(node: NodeId, bytes: number, afterMs = 100): Network
   const prompt = reliable();
   return {
     ...prompt,
-    name: msg`requests to ${node} of more than ${bytes} bytes get lost`,
+    name: `requests to ${node} of more than ${bytes} bytes get lost`,
     effects: [msg`requests to ${node} are lost if they exceed ${bytes} bytes`],
     request(fate, draw) {
       prompt.request(fate, draw);

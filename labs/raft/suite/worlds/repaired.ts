@@ -1,4 +1,3 @@
-import { msg } from '@lockstep/sentences';
 import type { Cluster } from '../../src/cluster.ts';
 import { ELECTION_MS } from '../../src/numbers.ts';
 import type { ServiceSettings } from '../../src/service.ts';
@@ -74,7 +73,7 @@ async function checkInARow(cluster: Cluster, characters: number): Promise<void> 
   const each = (world.now - from) / IN_A_ROW - applyMs;
   world.bound('ms per command', Math.round(each * 10) / 10, { atMost: COMMAND_MS });
   const used = world.counters();
-  world.bound(msg`disk writes for ${IN_A_ROW} commands`, used.diskWrites - before.diskWrites, {
+  world.bound(`disk writes for ${IN_A_ROW} commands`, used.diskWrites - before.diskWrites, {
     atMost: COMMAND_WRITES * IN_A_ROW * size,
     of: 'writes',
   });

@@ -1,4 +1,3 @@
-import { msg } from '@lockstep/sentences';
 import type { NetworkModel } from './network-model.ts';
 
 /**
@@ -14,7 +13,7 @@ export function deviations(delaysMs: readonly number[]): NetworkModel {
     else fate.delayUs += Math.round(delayMs * 1000);
   };
   return {
-    name: msg`deviations(late by ${delaysMs.join(' or ')} ms, lost)`,
+    name: `deviations(late by ${delaysMs.join(' or ')} ms, lost)`,
     request: refine,
     reply: refine,
     unreachable: () => undefined,

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { NetworkModel } from './network-model.ts';
 
 /** The options of the course's network. */
@@ -21,7 +22,7 @@ export function labrpc(options: LabrpcOptions = {}): NetworkModel {
     name: `labrpc(${switches.map(([name]) => name).join(', ') || 'reliable'})`,
     effects: [
       ...(unreliable
-        ? ['messages are lost with probability 0.1', 'requests are delayed by up to 26 ms']
+        ? [msg`messages are lost with probability ${0.1}`, 'requests are delayed by up to 26 ms']
         : []),
       ...(longDelays ? ['calls to unreachable nodes take up to 7 s to fail'] : []),
       ...(longReordering ? ['two out of three replies are delayed by 200 to 2200 ms'] : []),

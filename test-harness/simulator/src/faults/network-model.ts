@@ -1,3 +1,5 @@
+import type { Text } from '@lockstep/sentences';
+
 /**
  * Decides what happens to messages. A model is pure: it takes all randomness from `draw`, and has no state that
  * changes. Models can be composed. Each model then adjusts the outcome that the previous model chose.
@@ -6,7 +8,9 @@ export interface NetworkModel {
   /** A name with the model's parameters, such as `labrpc(unreliable, longDelays)`. */
   readonly name: string;
   /** What the model does, as clauses for a timeline. */
-  readonly effects?: readonly string[];
+  readonly effects?: readonly Text[];
+  /** Those of the `effects` that describe duplicates. */
+  readonly copyEffects?: readonly Text[];
   /** Decides the fate of one request. */
   request(fate: MessageFate, draw: MessageDraw): void;
   /** Decides the fate of one reply. */

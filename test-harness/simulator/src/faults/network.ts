@@ -2,7 +2,7 @@
  * The network models that tests combine. A model gets each message's *fate*, and may add to its delay, mark it as lost,
  * or add copies. It takes its random numbers from `draw`, so the seed decides everything.
  */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { NetworkModel } from './network-model.ts';
 
 /**
@@ -13,6 +13,7 @@ export function compose(...models: readonly NetworkModel[]): NetworkModel {
   return {
     name: models.map((model) => model.name).join(' + '),
     effects: models.flatMap(({ name, effects }) => effects ?? name),
+    copyEffects: models.flatMap(({ copyEffects }) => copyEffects ?? []),
     request(fate, draw) {
       for (const model of models) model.request(fate, draw);
     },
@@ -32,8 +33,13 @@ export function compose(...models: readonly NetworkModel[]): NetworkModel {
 type Refine = NetworkModel['request'];
 
 /** Makes a model that treats requests and replies alike. */
-function symmetric(name: string, effect: string, refine: Refine): NetworkModel {
+function symmetric(name: string, effect: Text, refine: Refine): NetworkModel {
   return { name, effects: [effect], request: refine, reply: refine, unreachable: () => undefined };
+}
+
+/** Like {@link symmetric}, for a model that only adds duplicates. */
+function copying(name: string, effect: Text, refine: Refine): NetworkModel {
+  return { ...symmetric(name, effect, refine), copyEffects: [effect] };
 }
 
 /** Silently drops each message with probability `p`, so that its call times out. */
@@ -48,7 +54,7 @@ export function silentLoss(p: number): NetworkModel {
 /** Delivers each message a second time with probability `p`, up to `withinMs` after the first. */
 export function duplication(p: number, withinMs: number): NetworkModel {
   const span = Math.max(1, Math.round(withinMs * 1000));
-  return symmetric(
+  return copying(
     `duplication ${p} within ${withinMs} ms`,
     msg`messages arrive again within ${withinMs} ms with probability ${p}`,
     (fate, draw) => {
@@ -59,8 +65,8 @@ export function duplication(p: number, withinMs: number): NetworkModel {
 
 /** Delivers each message a second time, exactly `afterMs` after the first. */
 export function repetition(afterMs: number): NetworkModel {
-  return symmetric(
-    msg`each message again after ${afterMs} ms`,
+  return copying(
+    `each message again after ${afterMs} ms`,
     msg`every message arrives again ${afterMs} ms later`,
     (fate) => {
       fate.copies.push(fate.delayUs + Math.round(afterMs * 1000));
@@ -89,7 +95,7 @@ export function uniformDelay(loMs: number, hiMs: number): NetworkModel {
  */
 export function longTailDelay(medianMs: number): NetworkModel {
   return symmetric(
-    msg`long-tailed delay, median ${medianMs} ms`,
+    `long-tailed delay, median ${medianMs} ms`,
     msg`most messages take about ${medianMs} ms, but some take much longer`,
     (fate, draw) => {
       const factor = longTailFactor(draw.below('jitter', 1000));
@@ -109,7 +115,7 @@ function longTailFactor(quantile: number): number {
 export function reordering(p: number, byMs: number): NetworkModel {
   const span = Math.max(1, Math.round(byMs * 1000));
   return symmetric(
-    msg`reordering ${p} by up to ${byMs} ms`,
+    `reordering ${p} by up to ${byMs} ms`,
     msg`messages arrive up to ${byMs} ms late with probability ${p}`,
     (fate, draw) => {
       if (draw.chance('reorder', p)) fate.delayUs += draw.below('reorder-range', span);
@@ -121,7 +127,7 @@ export function reordering(p: number, byMs: number): NetworkModel {
 export function slowLinks(nodes: readonly string[], addMs: number): NetworkModel {
   const slow = new Set(nodes);
   return symmetric(
-    msg`slow links of ${nodes.join(' ')}, +${addMs} ms`,
+    `slow links of ${nodes.join(' ')}, +${addMs} ms`,
     msg`messages to and from ${nodes.join(', ')} are delayed by ${addMs} ms`,
     (fate, draw) => {
       if (slow.has(draw.from) || slow.has(draw.to)) fate.delayUs += Math.round(addMs * 1000);

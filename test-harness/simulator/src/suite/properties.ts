@@ -1,3 +1,4 @@
+import { msg, type Text } from '@lockstep/sentences';
 import { visibleText } from '../trace/visible-text.ts';
 import { labelOf, type ViolationLabelParts, type Properties, type Property } from './verdict.ts';
 
@@ -67,13 +68,14 @@ export function propertyOf(violation: ViolationLabelParts): Property {
  * Names a failure in a few words: the fault, or how the code crashed. The result is escaped, because code
  * under test could imitate our errors and put any text in the property.
  */
-export function headline(verdict: { readonly kind: string } & ViolationLabelParts): string {
+export function headline(verdict: { readonly kind: string } & ViolationLabelParts): Text {
   const { kind, property } = verdict;
   if (kind === 'hang') return 'hang';
-  if (kind === 'not-reached') return `not reached: ${visibleText(labelOf(verdict))}`;
+  if (kind === 'not-reached') return msg`not reached: ${visibleText(labelOf(verdict))}`;
   // A program in Go that uses up its memory has also exceeded a budget.
   if (property === 'no crash') return kind === 'budget' ? 'out of memory' : 'crash';
   const name = visibleText(propertyOf(verdict).headline);
+  // Traces and the site store a headline without a phrase. So each of the few kinds of crash is a fixed text.
   return kind === 'crash' ? `crash (${name})` : name;
 }
 

@@ -15,7 +15,7 @@ import { NodeCounters } from './node-counters.ts';
 import { SITE } from './chooser.ts';
 import { copyValue } from './copy.ts';
 import type { DiskModel } from '../faults/disk-model.ts';
-import type { NetworkModel } from '../faults/network-model.ts';
+
 import { Arrivals } from './arrivals.ts';
 import { makeDraw } from './draw.ts';
 import { HappenedBefore } from './happened-before.ts';
@@ -25,7 +25,7 @@ import type { Incarnation, Waiter } from './incarnation.ts';
 import { NodeWork } from './node-work.ts';
 import type { SimNode } from './node.ts';
 import { expectQuiet, keepQuiet, repairMachine } from './quiet.ts';
-import { showNetwork } from './show-network.ts';
+import { showNetwork, useNetwork } from './show-network.ts';
 import { deriveNonce } from './streams.ts';
 import { atTestLine, thrownByTest } from './test-errors.ts';
 import type { Cuts } from './cuts.ts';
@@ -411,23 +411,13 @@ function invoke<R>(
   });
 }
 
-/** Describes a model by its effects if it lists them, or else by its name. */
-function describeNetwork({ name, effects }: NetworkModel): Sentence {
-  if (effects === undefined) return say('network', { model: name.split(' + ').map(textOf) });
-  if (effects.length === 0) return say('reliable network', {});
-  return say('network effects', { effects: effects.map(textOf) });
-}
-
 function makeNetworkControl(world: World, cuts: Cuts): NetworkControl {
   const { network } = world;
   const index = (id: NodeId): number => world.node(id).index;
   const fault = (text: Sentence): void => world.fault(undefined, text);
   const isConnected = (id: NodeId): boolean => network.isConnected(index(id));
   const faults = {
-    use: (model) => {
-      fault(describeNetwork(model));
-      network.model = model;
-    },
+    use: (model) => useNetwork(world, model),
     disconnect: (id) => {
       world.countFault('disconnects');
       fault(say('disconnect', { node: id }));

@@ -82,7 +82,7 @@ export type Failure = Violation & { readonly stack?: string; readonly notImpleme
 /** Returns the text, phrase and property of a violation's trace event. */
 export function describeViolation(violation: Violation): Pick<TraceEvent, 'text' | 'phrase' | 'property'> {
   const { message, phrase } = violation;
-  const property = headline(violation);
+  const property = String(headline(violation));
   return {
     text: cut(violationText(property, message)),
     property,
@@ -352,9 +352,13 @@ export class World {
     this.fail(violation);
   }
 
-  /** Hashes and records a fault that the script injects. The fault becomes the cause of what follows. */
-  fault(node: SimNode | undefined, text: Sentence): void {
-    this.hash.add(node?.index ?? -1, CODE.fault, copyValue(text, 'the fault').hash);
+  /**
+   * Hashes and records a fault that the script injects. The fault becomes the cause of what follows.
+   *
+   * @param hashed stands for the fault in the hash.
+   */
+  fault(node: SimNode | undefined, text: Sentence, hashed: Sentence = text): void {
+    this.hash.add(node?.index ?? -1, CODE.fault, copyValue(hashed, 'the fault').hash);
     if (this.recorder !== undefined) this.cause = this.trace('fault', node?.id, text);
   }
 

@@ -98,6 +98,8 @@ export function withoutCopies(model: NetworkModel): NetworkModel {
       model[decide](fate, draw);
       fate.copies.length = 0;
     };
-  const effects = (model.effects ?? [model.name]).filter((effect) => !/\bagain\b/.test(effect));
+  const effects = (model.effects ?? [model.name]).filter(
+    (effect) => model.copyEffects?.includes(effect) !== true,
+  );
   return { ...model, effects, request: once('request'), reply: once('reply') };
 }
