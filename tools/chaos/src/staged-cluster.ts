@@ -1,4 +1,3 @@
-import { msg } from '@lockstep/sentences';
 import type { NodeId, Random } from '@lockstep/api';
 import { FRONT_END, runCluster, topologyOf } from '@lockstep/cluster';
 import type { RunClusterOptions } from '@lockstep/cluster';
@@ -96,7 +95,7 @@ export class StagedCluster {
     });
     const ended = run.then((outcome) => {
       if (outcome.end === 'failed')
-        throw new ClusterFailed(msg`${outcome.id} keeps crashing: ${describeProcessExit(outcome.ending)}`);
+        throw new ClusterFailed(`${outcome.id} keeps crashing: ${describeProcessExit(outcome.ending)}`);
     });
     const interrupt = (): void => controller.abort();
     signal.addEventListener('abort', interrupt);

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { MessageError, msg, packText } from '@lockstep/sentences';
 import { randomUUID } from 'node:crypto';
 import { createWriteStream } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
@@ -41,7 +41,7 @@ import { describeCluster, serveStatus } from './status.ts';
 import { announceUpgrade } from './upgrades.ts';
 
 /** How often a process checks its status and command count for changes. */
-const LOOK_EVERY_MS = 50;
+const POLL_EVERY_MS = 50;
 
 /** The clock drift that leases tolerate. Quartz clocks are a thousand times more accurate. */
 const CLOCK_DRIFT_BOUND = 0.05;
@@ -133,8 +133,8 @@ async function enroll(
     shutOut: (by) => {
       const reason = msg`${by} knows another disk of ${id}, so one of them runs on an old folder. Move the old one away,
             so that its server can rejoin without it. This server uses ${folder}.`;
-      if (isSpread) parent.send({ kind: 'refused', reason });
-      else parent.diskFailed(new Error(reason));
+      if (isSpread) parent.send({ kind: 'refused', reason: packText(reason) });
+      else parent.diskFailed(new MessageError(reason));
     },
   });
   markReplacement(directory, false);
@@ -321,17 +321,17 @@ async function listen(frontEnd: FrontEnd, { host, port }: ClientAddress): Promis
   }
 }
 
-/** Polls `look`, and sends the parent the first result and every change. */
-function reportChanges(parent: Starter, look: () => ChildMessage): void {
-  let told = '';
+/** Polls `read`, and sends the parent the first result and every change. */
+function reportChanges(parent: Starter, read: () => ChildMessage): void {
+  let lastSent = '';
   const sendIfChanged = (): void => {
-    const news = look();
+    const news = read();
     const text = JSON.stringify(news);
-    if (text === told) return;
-    told = text;
+    if (text === lastSent) return;
+    lastSent = text;
     parent.send(news);
   };
   sendIfChanged();
-  const timer = setInterval(sendIfChanged, LOOK_EVERY_MS);
+  const timer = setInterval(sendIfChanged, POLL_EVERY_MS);
   parent.opened(() => clearInterval(timer));
 }

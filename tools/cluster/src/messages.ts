@@ -1,3 +1,4 @@
+import { MessageError, type PackedText, type Text } from '@lockstep/sentences';
 import type { KvOptions, NodeId } from '@lockstep/api';
 import type { PeerAddress } from '@lockstep/host';
 import type { BackupHeader } from './backup/header.ts';
@@ -142,7 +143,7 @@ export type ChildMessage =
   | { readonly kind: 'groups'; readonly numbers: readonly number[] }
   | ({ readonly kind: 'shard' } & ShardMove)
   /** The process can't run, and a restart won't help. The reason is shown to the user. */
-  | { readonly kind: 'refused'; readonly reason: string };
+  | { readonly kind: 'refused'; readonly reason: PackedText };
 
 /** The kind of data in a backup. */
 export interface BackupKind {
@@ -155,7 +156,7 @@ export interface BackupKind {
 }
 
 /** An error that the user can fix. Its message says how. */
-export class ClusterRefused extends Error {
+export class ClusterRefused extends MessageError {
   override readonly name = 'ClusterRefused';
 }
 
@@ -164,8 +165,8 @@ export class CodeMismatchError extends ClusterRefused {
   /** The sources of that code, by lab. */
   readonly code: BackupKind['code'];
 
-  constructor(message: string, code: BackupKind['code']) {
-    super(message);
+  constructor(text: Text, code: BackupKind['code']) {
+    super(text);
     this.code = code;
   }
 }

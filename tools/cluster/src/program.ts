@@ -1,3 +1,4 @@
+import { packText } from '@lockstep/sentences';
 import { runAsChild } from '@lockstep/host';
 import { startPart } from './child.ts';
 import { TakenFaults } from './faults/faulty-files.ts';
@@ -19,6 +20,6 @@ runAsChild<Settings, ChildMessage>(async (settings, parent) => {
   } catch (error) {
     if (!(error instanceof ClusterRefused)) throw error;
     // The parent kills this process.
-    parent.send({ kind: 'refused', reason: error.message });
+    parent.send({ kind: 'refused', reason: packText(error.text) });
   }
 });

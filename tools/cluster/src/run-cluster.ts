@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, unpackText } from '@lockstep/sentences';
 import { join } from 'node:path';
 import type { NodeId } from '@lockstep/api';
 import { Supervisor, type ProcessExit, type SupervisorOptions } from '@lockstep/host';
@@ -460,7 +460,7 @@ class ClusterRun {
       case 'shard':
         return events?.shard?.(news);
       case 'refused':
-        return this.#outcome.reject(new ClusterRefused(news.reason));
+        return this.#outcome.reject(new ClusterRefused(unpackText(news.reason)));
     }
   }
 

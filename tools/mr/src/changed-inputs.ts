@@ -3,7 +3,7 @@
  * change. Between two runs they don't, because copying or restoring a file changes some times and preserves others.
  * So the output folder also records a digest of each input.
  */
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { statSync } from 'node:fs';
 import { FileError, type FileStore } from '@lockstep/api';
 import type { InputFile } from './job-spec.ts';
@@ -15,7 +15,7 @@ export function hasChanged({ path, bytes, mtimeMs, ctimeMs }: InputFile): boolea
 }
 
 /** Returns the reason why a job fails because of this input. */
-export function describeChange({ name }: InputFile): string {
+export function describeChange({ name }: InputFile): Text {
   return msg`the input ${name} changed while the job ran`;
 }
 
@@ -26,14 +26,14 @@ export function describeChange({ name }: InputFile): string {
 export function guardInputs(
   store: FileStore,
   inputs: readonly InputFile[],
-  onChange: (reason: string) => void,
+  onChange: (reason: Text) => void,
 ): FileStore {
   const byName = new Map(inputs.map((input) => [input.name, input]));
   const check = (path: string): void => {
     const input = byName.get(path);
     if (input === undefined || !hasChanged(input)) return;
     onChange(describeChange(input));
-    throw new FileError('failed', describeChange(input));
+    throw new FileError('failed', String(describeChange(input)));
   };
   return {
     blockBytes: store.blockBytes,

@@ -1,3 +1,4 @@
+import { packText } from '@lockstep/sentences';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -76,7 +77,7 @@ function openStore(options: FileStoreOptions, parent: ParentProcess<ChildMessage
 
 function openShared(spec: JobSpec, parent: ParentProcess<ChildMessage>): FileStore {
   return guardInputs(openStore(toSharedFiles(spec), parent), spec.inputs, (reason) =>
-    parent.send({ kind: 'input-changed', reason }),
+    parent.send({ kind: 'input-changed', reason: packText(reason) }),
   );
 }
 

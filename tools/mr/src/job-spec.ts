@@ -1,3 +1,4 @@
+import { MessageError, type PackedText } from '@lockstep/sentences';
 import type { Stats } from 'node:fs';
 import { DEFAULT_SPLIT_BYTES, type Job, type JobProgress } from '@lockstep/api';
 import type { FileTree, PeerAddress } from '@lockstep/host';
@@ -103,7 +104,7 @@ export function fingerprint(spec: JobSpec, contents: readonly string[]): string 
 }
 
 /** An error that the user can fix. Its message says how. */
-export class JobRefusedError extends Error {
+export class JobRefusedError extends MessageError {
   override readonly name = 'JobRefusedError';
 }
 
@@ -137,7 +138,7 @@ export type ChildMessage =
   /** A file can't be read or written. */
   | { readonly kind: 'file-error'; readonly reason: string }
   /** An input has changed, so the job must fail. */
-  | { readonly kind: 'input-changed'; readonly reason: string }
+  | { readonly kind: 'input-changed'; readonly reason: PackedText }
   /** The application can't be loaded. The reason is shown to the user. */
   | { readonly kind: 'bad-app'; readonly reason: string }
   /** The coordinator or worker code can't be used. */

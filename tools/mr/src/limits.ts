@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { DEFAULT_SPLIT_BYTES } from '@lockstep/api';
 import { JobRefusedError } from './job-spec.ts';
 
@@ -10,7 +10,7 @@ export const MR_LIMITS = {
   words: 10_000_000,
 } as const;
 
-const ADVICE: Readonly<Record<keyof typeof MR_LIMITS, (limit: number) => string>> = {
+const ADVICE: Readonly<Record<keyof typeof MR_LIMITS, (limit: number) => Text>> = {
   mapTasks: (limit) => msg`A job can have at most ${limit} map tasks. Use a larger --split, or fewer files.`,
   reduceTasks: (limit) => msg`--reduce can be at most ${limit}.`,
   workers: (limit) => msg`--workers can be at most ${limit}.`,

@@ -88,7 +88,8 @@ export function digestOf(code: string): string {
  * Resolves the input paths. A folder expands to all files below it, except hidden files.
  *
  * @param out the job's own output folder, which may lie in a folder of inputs.
- * @throws {@link JobRefusedError} if an input is missing, unfinished or listed twice, or has a job's outputs in a subfolder.
+ * @throws {@link JobRefusedError} if an input is missing, unfinished or listed twice, or has a job's outputs in a
+ *   subfolder.
  */
 export async function findInputs(typed: readonly string[], out?: string): Promise<InputFile[]> {
   const own = out !== undefined && existsSync(out) ? await realpath(out) : undefined;

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, unpackText, type Text } from '@lockstep/sentences';
 import { resolve } from 'node:path';
 import type { JobProgress } from '@lockstep/api';
 import { checkOutputFolder } from '@lockstep/files';
@@ -57,7 +57,7 @@ export interface JobOutcome {
   /** `finished-before` means that all outputs already existed. */
   readonly end: 'succeeded' | 'failed' | 'interrupted' | 'finished-before';
   /** Why it failed. */
-  readonly failure?: string;
+  readonly failure?: Text;
   /** The last progress report. */
   readonly progress?: JobProgress;
   /** The number of committed outputs, including those from earlier runs. */
@@ -173,7 +173,12 @@ const SETBACKS_PER_MACHINE = 2;
 /** And it fails once no worker has responded for this long. They are then stuck in a record that may never end. */
 const MAX_SILENCE_MS = 5 * 60_000;
 
-const USE_SEQUENTIAL = 'If single records are that slow, use --sequential in place of --workers';
+const LOST_OUTPUT =
+  'the workers keep timing out and losing their output. ' +
+  'If single records are that slow, use --sequential in place of --workers';
+
+const NO_RESPONSE =
+  'no worker has responded for five minutes. If single records are that slow, use --sequential in place of --workers';
 
 /** A process that crashes at startup must not starve the others. */
 const RESTART_AFTER_MS = 100;
@@ -205,7 +210,7 @@ class JobRun {
       restartAfterMs: RESTART_AFTER_MS,
       received: (_, news) => {
         if (news.kind === 'progress') this.#note(news.progress);
-        else if (news.kind === 'input-changed') this.#end('failed', news.reason);
+        else if (news.kind === 'input-changed') this.#end('failed', unpackText(news.reason));
         else if (news.kind === 'file-error') {
           if (++this.#fileErrors > FILE_ERRORS_PER_MACHINE * count)
             this.#end('failed', `the job keeps failing to read or write its files: ${news.reason}`);
@@ -219,9 +224,9 @@ class JobRun {
       ended: (id, ending) => {
         this.#setbacks.count = 0;
         const hasTooManyCrashes = ++this.#deaths > DEATHS_PER_MACHINE * count;
-        if (hasTooManyCrashes) this.#end('failed', `${id} keeps crashing: ${describeProcessExit(ending)}`);
+        if (hasTooManyCrashes) this.#end('failed', msg`${id} keeps crashing: ${describeProcessExit(ending)}`);
         else options.events?.died?.(id, ending);
-        this.#tellProcesses();
+        this.#reportProcesses();
         return !hasTooManyCrashes;
       },
     });
@@ -234,7 +239,7 @@ class JobRun {
     try {
       if (signal?.aborted === true) interrupt();
       else this.#start();
-      this.#tellProcesses();
+      this.#reportProcesses();
       return await this.#outcome.promise;
     } finally {
       signal?.removeEventListener('abort', interrupt);
@@ -274,29 +279,27 @@ class JobRun {
       progress.reduce.done > before.reduce.done;
     if (isFurther) this.#deaths = this.#fileErrors = 0;
     this.#options.events?.progress?.(progress);
-    this.#tellProcesses();
+    this.#reportProcesses();
     if (progress.state === 'running') this.#failIfStuck(progress);
     else this.#end(progress.state, progress.failure);
   }
 
   #failIfStuck(progress: JobProgress): void {
     this.#setbacks.note(progress);
-    if (this.#setbacks.count > SETBACKS_PER_MACHINE * this.#machineCount)
-      this.#end('failed', `the workers keep timing out and losing their output. ${USE_SEQUENTIAL}`);
+    if (this.#setbacks.count > SETBACKS_PER_MACHINE * this.#machineCount) this.#end('failed', LOST_OUTPUT);
     if (progress.workers === 0) {
-      const failure = `no worker has responded for five minutes. ${USE_SEQUENTIAL}`;
-      this.#silence ??= setTimeout(() => this.#end('failed', failure), MAX_SILENCE_MS);
+      this.#silence ??= setTimeout(() => this.#end('failed', NO_RESPONSE), MAX_SILENCE_MS);
     } else {
       clearTimeout(this.#silence);
       this.#silence = undefined;
     }
   }
 
-  #tellProcesses(): void {
+  #reportProcesses(): void {
     this.#options.events?.processes?.(this.#machines.pids);
   }
 
-  #end(end: End['end'], failure?: string): void {
+  #end(end: End['end'], failure?: Text): void {
     this.#outcome.resolve({
       end,
       ...(failure === undefined ? {} : { failure }),

@@ -40,13 +40,16 @@ describe('a job fails and names its input', () => {
     const inputs = [folder.write('first', 'first\n'), writeDated('input', 'old\n')];
     const outcome = await folder.run(appThat(action), inputs, { workers });
     expect(outcome).toMatchObject({ end: 'failed', committed: 0 });
-    expect(outcome.failure).toContain(`the input ${inputs[1]} changed`);
+    expect(String(outcome.failure)).toContain(`the input ${inputs[1]} changed`);
   });
 
   it('if that changes after it was unpacked', async () => {
     const input = folder.write('input', gzipSync('old\n'));
     const outcome = await folder.run(appThat(OVERWRITE), [input], { workers: 'sequential' });
-    expect(outcome).toMatchObject({ end: 'failed', failure: `the input ${input} changed while the job ran` });
+    expect([outcome.end, String(outcome.failure)]).toEqual([
+      'failed',
+      `the input ${input} changed while the job ran`,
+    ]);
     expect(folder.outputs()).toEqual([]);
   });
 

@@ -104,7 +104,7 @@ describe('a job', () => {
     const inputs = ['a.txt', 'b.txt'].map((name) => folder.write(name, 'x\n'));
     // Code from `--impl` gets the contract's timeout, which is shorter than these records.
     const built = await buildReference(await labIn(join(REPO_ROOT, 'labs/mapreduce')));
-    if (!built.ok) throw new Error(built.message);
+    if (!built.ok) throw new Error(String(built.message));
     const code = toNodeModule(built.bundle);
     const { end, failure } = await folder.run(app, inputs, { workers: 1, code });
     expect([end, failure]).toEqual(['failed', expect.stringContaining('keep timing out')]);
@@ -128,6 +128,6 @@ describe('a job', () => {
     const app = folder.write('app.ts', `export const app = { map() { process.exit(7); }, reduce() {} };`);
     const outcome = await folder.run(app, [text]);
     expect(outcome.end).toBe('failed');
-    expect(outcome.failure).toMatch(/w\d keeps crashing: it exited with status 7/);
+    expect(String(outcome.failure)).toMatch(/w\d keeps crashing: it exited with status 7/);
   });
 });

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { MessageError, msg } from '@lockstep/sentences';
 import {
   changedStatements,
   ChildKeeper,
@@ -62,7 +62,7 @@ export interface Killer {
 }
 
 /** Thrown if the suite can't be used to test mutants, for example because the unchanged code fails it. */
-export class UnusableSuiteError extends Error {
+export class UnusableSuiteError extends MessageError {
   override readonly name = 'UnusableSuiteError';
 }
 

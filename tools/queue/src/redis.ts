@@ -1,9 +1,9 @@
-import { msg } from '@lockstep/sentences';
+import { MessageError, msg } from '@lockstep/sentences';
 import { Redis } from 'ioredis';
 import { messageOf } from '@lockstep/files';
 
 /** Thrown if the queue can't be used. The message explains how to fix it. */
-export class QueueProblem extends Error {
+export class QueueProblem extends MessageError {
   override readonly name = 'QueueProblem';
 }
 

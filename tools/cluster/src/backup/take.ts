@@ -164,15 +164,15 @@ export async function takeBackup(
   }
 }
 
-const OR_FORCE = 'Choose another path, or write over it with --force.';
-
 /** Returns the header of the backup that is about to be replaced, unless the file is missing or empty. */
 async function earlierBackup(file: string): Promise<BackupHeader | undefined> {
   if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) === 0) return undefined;
   try {
     return await peekAtBackup(file);
   } catch (error) {
-    throw new RefusedOutput(`${(error as Error).message} ${OR_FORCE}`);
+    throw new RefusedOutput(
+      `${(error as Error).message} Choose another path, or write over it with --force.`,
+    );
   }
 }
 
@@ -183,12 +183,17 @@ function demandSuccessor(file: string, earlier: BackupHeader, offer: BackupOffer
   if (isOfOrigin && reaches(origin, earlier)) return;
   if (isOfOrigin)
     throw new RefusedOutput(
-      `${file} is newer than the backup that this cluster was restored from. ${OR_FORCE}`,
+      msg`${file} is newer than the backup that this cluster was restored from. Choose another path, or write over it
+          with --force.`,
     );
   const lineage = lineageOf(earlier, offer);
-  if (lineage === 'foreign') throw new RefusedOutput(`${file} is a backup of another cluster. ${OR_FORCE}`);
+  if (lineage === 'foreign')
+    throw new RefusedOutput(
+      msg`${file} is a backup of another cluster. Choose another path, or write over it with --force.`,
+    );
   if (lineage === 'forked')
     throw new RefusedOutput(
-      `${file} may have writes that this cluster lacks, because it runs on an old copy of its folder. ${OR_FORCE}`,
+      msg`${file} may have writes that this cluster lacks, because it runs on an old copy of its folder. Choose another
+          path, or write over it with --force.`,
     );
 }

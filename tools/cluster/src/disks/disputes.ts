@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { NodeId } from '@lockstep/api';
 
 /*
@@ -126,7 +126,7 @@ export class DisputeResolver {
 }
 
 /** Tells the user why a server has paused, and what settles it. */
-export function explainDispute(id: NodeId, { behind, forked, isMovedIn }: Dispute): string {
+export function explainDispute(id: NodeId, { behind, forked, isMovedIn }: Dispute): Text {
   if (isMovedIn === true)
     return msg`${id} has a folder from another cluster. Put its own folder back. Or give a majority their folders
           from one cluster, and move the other folders away. Then restart the servers.`;

@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import type { NodeId } from '@lockstep/api';
 import type { Recovery } from '../messages.ts';
 import { explainDispute, type Dispute } from './disputes.ts';
@@ -13,8 +14,8 @@ export class PausedServers {
   }
 
   /** Returns the reason why each of these servers can't resume, if it waits only for peers that won't come. */
-  stuckAmong(servers: readonly NodeId[], isGone: (peer: NodeId) => boolean): Map<NodeId, string> {
-    const stuck = new Map<NodeId, string>();
+  stuckAmong(servers: readonly NodeId[], isGone: (peer: NodeId) => boolean): Map<NodeId, Text> {
+    const stuck = new Map<NodeId, Text>();
     // A server that was moved in comes first, because its reason names the folder that is in the wrong place.
     const disputes = [...this.#disputes].toSorted(
       ([, a], [, b]) => Number(b.isMovedIn === true) - Number(a.isMovedIn === true),

@@ -52,7 +52,7 @@ async function refusing<T>(work: Promise<T>): Promise<T> {
   try {
     return await work;
   } catch (error) {
-    if (error instanceof ClusterRefused) throw new UsageError(error.message);
+    if (error instanceof ClusterRefused) throw new UsageError(error.text);
     throw error;
   }
 }

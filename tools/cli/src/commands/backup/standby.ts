@@ -58,7 +58,7 @@ export async function standby(io: Io, options: BackupOptions & Required<RestoreO
       }),
     );
   } catch (error) {
-    if (error instanceof ClusterRefused) throw new UsageError(error.message);
+    if (error instanceof ClusterRefused) throw new UsageError(error.text);
     throw error;
   } finally {
     clearTimeout(warning);

@@ -102,7 +102,7 @@ async function copyFolders(io: Io, run: Run<CopiesOptions>): Promise<number> {
   const { outcome, isInterrupted } = await watched(view, (signal) => runCopies({ ...run, signal }));
   const { operations, scenes, refusals, violation } = outcome;
   const list = shortPath(join(folder, 'faults.txt'));
-  io.out(localize(io, `${operations} operations, ${view.faults || localize(io, 'no faults')}: ${list}`));
+  io.out(localize(io, msg`${operations} operations, ${view.faults || 'no faults'}: ${list}`));
   if (violation !== undefined) {
     io.err(`chaos: ${visibleText(violation)}`);
     return EXIT.failed;
@@ -123,9 +123,7 @@ async function injectFaults(io: Io, run: Run<ChaosOptions>): Promise<number> {
   const { folder, target, events: view } = run;
   const { outcome, isInterrupted } = await watched(view, (signal) => runChaos({ ...run, signal }));
   const list = shortPath(join(folder, 'faults.txt'));
-  io.out(
-    localize(io, `${outcome.operations} operations, ${view.faults || localize(io, 'no faults')}: ${list}`),
-  );
+  io.out(localize(io, msg`${outcome.operations} operations, ${view.faults || 'no faults'}: ${list}`));
   const status = await judge(io, folder, outcome);
   if (status !== EXIT.ok) return status;
   const gap = gapIn(outcome, 'redis' in target || view.faults !== '');

@@ -19,7 +19,7 @@ export async function mrInput(io: Io, folder: string, options: MrInputOptions): 
   try {
     paths = await generateText({ ...options, folder });
   } catch (error) {
-    if (error instanceof JobRefusedError) throw new UsageError(error.message);
+    if (error instanceof JobRefusedError) throw new UsageError(error.text);
     if (error instanceof Error && 'code' in error)
       throw new UsageError(msg`${folder} can't be written: ${error.message}.`);
     throw error;

@@ -1,3 +1,4 @@
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import { Presets, SingleBar } from 'cli-progress';
 import type { JobProgress } from '@lockstep/api';
 import { localize, type Io } from '../../terminal/io.ts';
@@ -19,11 +20,11 @@ export class MrProgress {
   readonly #io: Io;
   readonly #bar: SingleBar | undefined;
   readonly #beganAt = performance.now();
-  #saidAt = performance.now();
+  #printedAt = performance.now();
   /** The progress at the first report. A resumed job doesn't start at zero. */
   #first: number | undefined;
   #aloneSince: number | undefined;
-  #hasSaidAlone = false;
+  #hasWarned = false;
 
   constructor(io: Io) {
     this.#io = io;
@@ -48,11 +49,11 @@ export class MrProgress {
     this.#first ??= share;
     const now = performance.now();
     this.#watchWorkers(progress, now);
-    if (this.#bar === undefined && now - this.#saidAt < LINE_EVERY_MS) return;
+    if (this.#bar === undefined && now - this.#printedAt < LINE_EVERY_MS) return;
     const left = timeLeft(share - this.#first, 1 - share, now - this.#beganAt);
     const what = describeProgress(progress, left, (text) => localize(this.#io, text));
     if (this.#bar === undefined) {
-      this.#saidAt = now;
+      this.#printedAt = now;
       this.#io.err(`mr: ${what}`);
     } else if (this.#bar.isActive) this.#bar.update(Math.round(share * STEPS), { what });
     else this.#bar.start(STEPS, Math.round(share * STEPS), { what });
@@ -61,9 +62,8 @@ export class MrProgress {
   /** Warns if no worker responds. An infinite loop in the application is the likely cause. */
   #watchWorkers({ workers, state }: JobProgress, now: number): void {
     this.#aloneSince = workers > 0 || state !== 'running' ? undefined : (this.#aloneSince ?? now);
-    if (this.#hasSaidAlone || this.#aloneSince === undefined || now - this.#aloneSince < ALONE_AFTER_MS)
-      return;
-    this.#hasSaidAlone = true;
+    if (this.#hasWarned || this.#aloneSince === undefined || now - this.#aloneSince < ALONE_AFTER_MS) return;
+    this.#hasWarned = true;
     this.line(localize(this.#io, 'no worker responds: does the application have an infinite loop?'));
   }
 
@@ -95,19 +95,22 @@ function timeLeft(done: number, rest: number, elapsedMs: number): number | undef
 export function describeProgress(
   progress: JobProgress,
   leftMs: number | undefined,
-  say: (text: string) => string = (text) => text,
+  say: (text: Text) => string = String,
 ): string {
   const { map, reduce, inputBytes, workers } = progress;
-  const phase = (name: string, { done, total, running }: JobProgress['map']): string =>
-    `${name} ${done}/${total}${running > 0 ? ` (${running} running)` : ''}`;
+  const phase = (name: string, { done, total, running }: JobProgress['map']): Text => {
+    const share = `${name} ${done}/${total}`;
+    return running > 0 ? msg`${share} (${running} running)` : share;
+  };
   const stragglers = map.backups + reduce.backups;
-  const left = leftMs === undefined ? '' : `ETA ${Math.ceil(leftMs / 1000)} s`;
+  const left = leftMs === undefined ? '' : msg`ETA ${Math.ceil(leftMs / 1000)} s`;
   return [
     phase('map', map),
     phase('reduce', reduce),
     `${formatBytes(inputBytes.done)} of ${formatBytes(inputBytes.total)}`,
-    `${workers} ${workers === 1 ? 'worker' : 'workers'}`,
-    stragglers === 0 ? '' : `${stragglers} ${stragglers === 1 ? 'straggler' : 'stragglers'} backed up`,
+    pluralize(workers, 'worker'),
+    stragglers === 1 ? '1 straggler backed up' : '',
+    stragglers > 1 ? msg`${stragglers} stragglers backed up` : '',
     left,
   ]
     .filter((part) => part !== '')

@@ -8,7 +8,7 @@ import { EXIT, UsageError } from '../../terminal/exit.ts';
 import { interruptible } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { formatBytes } from './bytes.ts';
 import { MrProgress } from './progress.ts';
 
@@ -79,7 +79,7 @@ export async function mrRun(
             ),
           progress: (news) => progress.show(news),
           died: (id, ending) =>
-            progress.line(localize(io, `restarting ${id}: ${describeProcessExit(ending)}`)),
+            progress.line(localize(io, msg`restarting ${id}: ${describeProcessExit(ending)}`)),
         },
       }),
     );
@@ -89,7 +89,7 @@ export async function mrRun(
       progress.line(localize(io, 'all outputs are empty: map emitted no pairs, or reduce wrote no lines'));
     return STATUS[outcome.end];
   } catch (error) {
-    if (error instanceof JobRefusedError) throw new UsageError(error.message);
+    if (error instanceof JobRefusedError) throw new UsageError(error.text);
     throw error;
   } finally {
     progress.end();
@@ -114,34 +114,49 @@ function parseSettings(texts: readonly string[]): Record<string, string> {
 
 function report(io: Io, outcome: JobOutcome, options: MrRunOptions, ms: number): void {
   if (options.json === true) {
-    io.out(JSON.stringify({ version: MR_RUN_VERSION, milliseconds: Math.round(ms), ...outcome }, null, 2));
+    const failure = outcome.failure?.toString();
+    io.out(
+      JSON.stringify({ version: MR_RUN_VERSION, milliseconds: Math.round(ms), ...outcome, failure }, null, 2),
+    );
     return;
   }
   const { green, red, yellow, dim } = io.colors;
   const { out, reduce } = options;
-  const say = (paint: (text: string) => string, end: string, more: string): void =>
+  const say = (paint: (text: string) => string, end: string, more: Text): void =>
     io.out(`${paint(localize(io, end))}  ${localize(io, more)}`);
-  const some = `${outcome.committed} of ${reduce} outputs`;
+
   switch (outcome.end) {
     case 'finished-before':
       say(green, 'finished before', msg`all outputs are already in ${out}; nothing to do`);
       break;
     case 'succeeded': {
       const bytes = outcome.progress?.inputBytes.total ?? 0;
-      const speed = `${formatBytes(bytes)} in ${(ms / 1000).toFixed(2)} s, ${formatBytes((bytes / ms) * 1000)}/s`;
-      say(green, 'done', `${pluralize(reduce, 'output')} in ${out}; ${speed}`);
+      const [size, seconds, speed] = [
+        formatBytes(bytes),
+        (ms / 1000).toFixed(2),
+        formatBytes((bytes / ms) * 1000),
+      ];
+      const summary =
+        reduce === 1
+          ? msg`1 output in ${out}; ${size} in ${seconds} s, ${speed}/s`
+          : msg`${reduce} outputs in ${out}; ${size} in ${seconds} s, ${speed}/s`;
+      say(green, 'done', summary);
       break;
     }
     case 'failed':
       say(red, 'failed', outcome.failure ?? 'reason unknown');
-      if (isFullDisk(outcome.failure)) io.out(localize(io, FULL_DISK));
+      if (isFullDisk(outcome.failure?.toString())) io.out(localize(io, FULL_DISK));
       break;
     case 'interrupted':
-      say(yellow, 'interrupted', `${some} in ${out} are complete; run the same command to resume`);
+      say(
+        yellow,
+        'interrupted',
+        msg`${outcome.committed} of ${reduce} outputs in ${out} are complete; run the same command to resume`,
+      );
   }
   const { counters = {}, skipped = 0, map, reduce: reducing } = outcome.progress ?? {};
   for (const [name, value] of Object.entries(counters)) io.out(dim(`  ${name}: ${value}`));
-  if (skipped > 0) io.out(dim(`  ${localize(io, `skipped: ${skipped}`)}`));
+  if (skipped > 0) io.out(dim(`  ${localize(io, msg`skipped: ${skipped}`)}`));
   const again = (map?.attempts ?? 0) - (map?.total ?? 0) + (reducing?.attempts ?? 0) - (reducing?.total ?? 0);
   const backups = (map?.backups ?? 0) + (reducing?.backups ?? 0);
   if (outcome.end === 'succeeded' && again > 0)

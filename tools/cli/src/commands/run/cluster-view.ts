@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import {
   explainDispute,
   type ClusterEvents,
@@ -9,6 +9,7 @@ import {
   type ShardMove,
 } from '@lockstep/cluster';
 import { describeProcessExit } from '@lockstep/mr';
+
 import { fit } from '@lockstep/test-harness/text';
 import { localize, type Io } from '../../terminal/io.ts';
 import { GLUE, linesOf } from '../../terminal/lines.ts';
@@ -62,7 +63,7 @@ export class ClusterView implements ClusterEvents {
       : processes.join(', ');
     for (const line of linesOf(text, this.#io.columns)) this.#line(line);
     this.#say(msg`their disks are in ${this.#data}`);
-    const where = localize(this.#io, `connects to ${this.#host}:${port}`);
+    const where = localize(this.#io, msg`connects to ${`${this.#host}:${port}`}`);
     this.#line(`${bold(`redis-cli -p ${port}`)} ${where}  ${dim(localize(this.#io, 'Ctrl-C stops'))}`);
   }
 
@@ -119,7 +120,7 @@ export class ClusterView implements ClusterEvents {
     this.#clear();
   }
 
-  #say(text: string): void {
+  #say(text: Text): void {
     this.#line(localize(this.#io, text));
   }
 
@@ -132,14 +133,12 @@ export class ClusterView implements ClusterEvents {
     const rate = Math.round(((this.#commands - this.#counted) * 1000) / RATE_EVERY_MS);
     this.#counted = this.#commands;
     const leaders = [...this.#leaders.values()].map((leader) =>
-      localize(
-        this.#io,
-        leader === undefined ? 'no leader' : (msg`${leader.id} in term ${leader.term}` as const),
-      ),
+      localize(this.#io, leader === undefined ? 'no leader' : msg`${leader.id} in term ${leader.term}`),
     );
     this.#clear();
-    const clients = `${this.#clients} ${this.#clients === 1 ? 'client' : 'clients'}`;
-    const parts = [`${rate} commands/s`, clients].map((part) => localize(this.#io, part));
+    const parts = [msg`${rate} commands/s`, pluralize(this.#clients, 'client')].map((part) =>
+      localize(this.#io, part),
+    );
     const text = [...parts, ...(leaders.length === 0 ? [] : [leaders.join(', ')])].join(' · ');
     // Truncate the line, because a wrapped line couldn't be erased.
     process.stderr.write(this.#io.errColors.dim(fit(text, process.stderr.columns - 1)));

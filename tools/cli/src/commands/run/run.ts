@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { joinTexts, msg } from '@lockstep/sentences';
 import { ClusterRefused, isNewFolder, CodeMismatchError, runCluster } from '@lockstep/cluster';
 import type { Machines, RunClusterOptions } from '@lockstep/cluster';
 import { describeProcessExit } from '@lockstep/mr';
@@ -87,11 +87,9 @@ export async function run(io: Io, labId: string, options: RunOptions): Promise<n
   } catch (error) {
     if (error instanceof CodeMismatchError) {
       const command = runCommand(io, { system, code: error.code }, flagsOf({ ...options, data }));
-      throw new UsageError(
-        `${error.message} ${localize(io, msg`To continue with its data, run ${command}`)}`,
-      );
+      throw new UsageError(joinTexts([error.text, msg`To continue with its data, run ${command}`], ' '));
     }
-    if (error instanceof ClusterRefused) throw new UsageError(error.message);
+    if (error instanceof ClusterRefused) throw new UsageError(error.text);
     throw error;
   } finally {
     view.end();

@@ -7,7 +7,7 @@ import { interruptible } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { defaultJobs } from '../../terminal/options.ts';
 import { withPassword, type QueueOptions } from '../../terminal/queue-options.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 
 /** The options of `lockstep worker`. */
 export interface WorkerOptions extends QueueOptions {
@@ -22,7 +22,7 @@ export async function worker(io: Io, options: WorkerOptions): Promise<number> {
   const url = withPassword(queue, options);
   const { work } = await import('@lockstep/queue');
   const labs = await usableLabs();
-  const say = (sentence: string): void => io.err(`lockstep: ${visibleText(localize(io, sentence))}`);
+  const say = (sentence: Text): void => io.err(`lockstep: ${visibleText(localize(io, sentence))}`);
   for (const line of describeSandbox()) say(line);
   await interruptible((signal) =>
     withQueueErrors(() =>
@@ -38,7 +38,7 @@ export async function worker(io: Io, options: WorkerOptions): Promise<number> {
                 to the queue`,
           ),
         onDone: (runs, wallMs) =>
-          io.err(localize(io, `${pluralize(runs, 'run')} in ${(wallMs / 1000).toFixed(1)} s`)),
+          io.err(localize(io, msg`${pluralize(runs, 'run')} in ${(wallMs / 1000).toFixed(1)} s`)),
       }),
     ),
   );
