@@ -40,7 +40,7 @@ test('Raft passes the tests that only this suite has', async () => {
   const [raft, paxos] = ['raft', 'paxos'].map((id) => labs.find((lab) => lab.id === id));
   if (raft === undefined || paxos === undefined) throw new Error('a lab is missing');
   const built = await buildReference(raft);
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   const runs = OWN.map((id) => ({ test: `paxos/${id}`, seed: '1' }));
   const job = { lab: paxos, implementation: built.bundle, layers: {}, runs };
   const { rows } = await runJob(job, () => undefined);

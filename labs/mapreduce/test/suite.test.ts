@@ -17,7 +17,7 @@ beforeAll(async () => {
 
 async function runStarter(): Promise<readonly Row[]> {
   const built = await buildFolder(join(folder, 'starter'), lab);
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   const runs = tests.map(({ id }) => ({ test: id, seed: '1' }));
   const outcome = await runJob({ lab, implementation: built.bundle, layers: {}, runs }, () => {});
   if (outcome.internalError !== undefined) throw new Error(outcome.internalError);

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 
 async function run(lab: LabInfo, scenario: string, schedules: readonly Schedule[]): Promise<readonly Row[]> {
   const built = await buildReference(lab);
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   const runs = schedules.map((schedule) => {
     return {
       test: `primary-backup/scenario/${scenario}`,

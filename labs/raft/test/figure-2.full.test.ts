@@ -31,7 +31,7 @@ function patched(path: string): Promise<BuildOutcome> {
 
 /** Only failed runs are checked, so this makes each passing run exceed a limit on events shortly before its end. */
 async function findingsOf(built: BuildOutcome, tests: readonly string[]): Promise<string[]> {
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   const job = { lab, implementation: built.bundle, layers: {} };
   const asked = tests.map((id) => ({ test: id, seed: '1', maxEvents: MAX_EVENTS }));
   const { rows } = await runJob({ ...job, runs: asked }, () => undefined, { keeper });

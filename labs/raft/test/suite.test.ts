@@ -10,7 +10,7 @@ test('the starter fails every test, for it says itself that it is not written ye
   const [lab] = await discoverLabs('raft');
   if (lab === undefined) throw new Error('the Raft lab is not among the labs');
   const built = await buildFolder(join(import.meta.dirname, '../starter'), lab);
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   const runs = lab.parts.flatMap(({ tests }) => tests.map(({ id }) => ({ test: id, seed: '1' })));
   const { rows } = await runJob({ lab, implementation: built.bundle, layers: {}, runs }, () => undefined);
   expect(rows).toHaveLength(runs.length);

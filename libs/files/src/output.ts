@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { MessageError, msg } from '@lockstep/sentences';
 import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { isInside, isSameFile, isStream, reach } from './place.ts';
@@ -15,7 +15,7 @@ export interface OutputRules {
 }
 
 /** Writing an output would destroy something. The message is a sentence for the user. */
-export class RefusedOutput extends Error {
+export class RefusedOutput extends MessageError {
   override readonly name = 'RefusedOutput';
 }
 

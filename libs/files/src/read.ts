@@ -1,3 +1,4 @@
+import { MessageError, msg } from '@lockstep/sentences';
 import { fstatSync, readFileSync, readSync } from 'node:fs';
 import { openForReading } from './open.ts';
 import { reach } from './place.ts';
@@ -5,12 +6,12 @@ import { reach } from './place.ts';
 /** The largest file of some kind that we read. */
 export interface SizeLimit {
   readonly mib: number;
-  /** The kind of file, such as `a handout`. */
-  readonly of: string;
+  /** What messages call it, such as `the limit for a handout`. */
+  readonly name: string;
 }
 
 /** A file, or a part of one, is past its limit. The message is a sentence for the user. */
-export class SizeLimitError extends Error {
+export class SizeLimitError extends MessageError {
   override readonly name = 'SizeLimitError';
 }
 
@@ -19,7 +20,7 @@ const PIECE_BYTES = 65_536;
 /** Reads a whole file, or throws {@link SizeLimitError} before it has taken more memory than the limit. */
 export function readLimited(path: string, limit: SizeLimit): Buffer {
   const maxBytes = limit.mib * 2 ** 20;
-  const refusal = `${path} is larger than ${limit.mib} MiB, the limit for ${limit.of}.`;
+  const refusal = msg`${path} is larger than ${limit.mib} MiB, ${limit.name}.`;
   using file = openForReading(path);
   const stats = fstatSync(file.fd);
   if (stats.size > maxBytes) throw new SizeLimitError(refusal);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readLimited } from '../src/index.ts';
 
-const LIMIT = { mib: 1, of: 'a sample' };
+const LIMIT = { mib: 1, name: 'the limit for a sample' };
 
 test('a file of exactly the limit is read whole, and one more byte is refused', () => {
   const file = join(mkdtempSync(join(tmpdir(), 'read-')), 'file');

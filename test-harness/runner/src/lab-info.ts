@@ -1,6 +1,7 @@
+import type { Text } from '@lockstep/sentences';
 import * as z from 'zod';
 import type { CourseTest, Dialect } from './language.ts';
-import { MAX_NAME, MAX_TEXT } from '@lockstep/simulator/trace';
+import { MAX_NAME, MAX_TEXT, type PhraseOfText } from '@lockstep/simulator/trace';
 
 const count = z.number().min(0).max(Number.MAX_SAFE_INTEGER);
 const text = z.string().max(MAX_TEXT);
@@ -67,6 +68,8 @@ export interface CourseTerms {
   readonly summary: readonly string[];
   /** Sentences for the handout. */
   readonly rules: readonly string[];
+  /** The phrases of those sentences that have values, for translation. */
+  readonly phrases?: readonly PhraseOfText[];
   readonly scoring: CourseScoring;
   /** Tests that earn no points, and run only if the student chooses them, such as those of earlier weeks. */
   readonly ungraded?: readonly string[];
@@ -108,7 +111,7 @@ export interface LabInfo extends LabDescription {
   /** The tests of that submission's own course. */
   readonly courseTests?: readonly CourseTest[] | undefined;
   /** The tests that don't apply to that submission. They aren't in `parts`. */
-  readonly skipped?: readonly { readonly id: string; readonly reason: string }[];
+  readonly skipped?: readonly { readonly id: string; readonly reason: Text }[];
 }
 
 /** The data fields of a `Part`. */

@@ -1,3 +1,4 @@
+import { MessageError, type Text } from '@lockstep/sentences';
 import type { BuildOutcome, Bundle } from './bundle/build-request.ts';
 import type { LabInfo, PartInfo } from './lab-info.ts';
 import type { Sources } from './submission/sources.ts';
@@ -22,7 +23,7 @@ export interface CourseTest {
   /** The ids of our counterparts. */
   readonly tests: readonly string[];
   /** Why there is no counterpart, or how it differs. */
-  readonly note?: string | undefined;
+  readonly note?: Text | undefined;
 }
 
 /** A part that a lab has only in another language. It has no points unless a teacher's settings name it. */
@@ -47,14 +48,14 @@ export interface Language {
    *
    * @param year the year to use, if the submission can be built for it.
    */
-  recognize(lab: LabInfo, sources: Sources, year?: string): Dialect | string;
+  recognize(lab: LabInfo, sources: Sources, year?: string): Dialect | Text;
   /** Returns sentences about what was recognized. */
-  describe(dialect: Dialect, sources: Sources): readonly string[];
+  describe(dialect: Dialect, sources: Sources): readonly Text[];
   /**
    * Returns a sentence for each file of the course that the student has changed, although it won't be used. With a
    * lab, it leaves out the files that mean nothing there.
    */
-  warnings(sources: Sources, lab?: Pick<LabInfo, 'id'>): readonly string[];
+  warnings(sources: Sources, lab?: Pick<LabInfo, 'id'>): readonly Text[];
   /** Returns the files that the student wrote for this lab, for plagiarism checks. It needs no compiler. */
   ownFiles(lab: Pick<LabInfo, 'id'>, sources: Sources): ReadonlyMap<string, string>;
   /** Returns the parts that replace all of the lab's tests, if the course's lab is too different to share any. */
@@ -64,7 +65,7 @@ export interface Language {
   /** Returns the part that a year, by default the latest, has besides the lab's own. */
   extraPartOf?(lab: Pick<LabInfo, 'id'>, year?: string): ExtraPart | undefined;
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
-  whySkipped(test: string, dialect: Dialect): string | undefined;
+  whySkipped(test: string, dialect: Dialect): Text | undefined;
   /** Describes a test that has another script in this language. */
   textOf?(test: string, dialect: Dialect): { readonly title: string; readonly about: string } | undefined;
   /** False for a saved bundle that another version of Lockstep has compiled. Its run can't be repeated. */
@@ -92,7 +93,7 @@ export interface Language {
     options?: {
       readonly isOwn?: boolean;
       /** Called before a step that takes long, such as the first compilation. */
-      readonly announce?: ((sentence: string) => void) | undefined;
+      readonly announce?: ((sentence: Text) => void) | undefined;
       readonly env?: readonly string[];
       readonly tests?: readonly string[] | undefined;
     },
@@ -103,6 +104,6 @@ export interface Language {
 export const RACE_VARIABLE = 'LOCKSTEP_RACE=1';
 
 /** A language's compiler is missing or broken. That is never the submission's fault. */
-export class MissingCompiler extends Error {
+export class MissingCompiler extends MessageError {
   override readonly name = 'MissingCompiler';
 }

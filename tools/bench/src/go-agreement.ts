@@ -1,4 +1,5 @@
 /* Runs MIT's tests beside our counterparts, and prints where the verdicts differ. */
+import { isText } from '@lockstep/sentences';
 import { go } from '@lockstep/go';
 import { discoverLabs, readSubmission, REPO_ROOT, type CourseTest } from '@lockstep/test-harness/runner';
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
@@ -116,15 +117,15 @@ function totals(outcomes: readonly Outcome[]): string {
 async function suitesIn(folder: string, scratch: string, run: RegExp): Promise<Suite[]> {
   const src = copySources(folder, scratch);
   const read = await readSubmission({ name: 'src', path: src }, { isOwn: true });
-  if (!read.ok) throw new Error(`${folder}: ${read.message}`);
+  if (!read.ok) throw new Error(`${folder}: ${String(read.message)}`);
   const labs = await computing.add(() => discoverLabs());
   return Object.entries(PACKAGES).flatMap(([name, [lab, ...places]]) => {
     const path = places.map((place) => join(src, place)).find((one) => filesIn(one).length > 0);
     const info = labs.find(({ id }) => id === lab);
     if (path === undefined || info === undefined) return [];
     const dialect = go.recognize(info, read.sources);
-    if (typeof dialect === 'string') print(`${folder} ${name}: refused: ${dialect}`);
-    const known = typeof dialect === 'object' ? (go.courseTests?.(info, dialect, read.sources) ?? []) : [];
+    if (isText(dialect)) print(`${folder} ${name}: refused: ${String(dialect)}`);
+    const known = isText(dialect) ? [] : (go.courseTests?.(info, dialect, read.sources) ?? []);
     const tests = known.filter((test) => test.package === name && run.test(`${name}/${test.name}`));
     return tests.length === 0 ? [] : { src, lab, path, tests };
   });

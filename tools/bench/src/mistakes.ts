@@ -35,7 +35,7 @@ const references = new ReferenceCache(engine, labs);
 async function load(lab: LabInfo, { files }: StoredMistake): Promise<LoadedImplementation> {
   const sources = { name: 'solution', root: lab.folder, files: files(), unread: new Map() };
   const built = await engine.buildSources(sources, lab);
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   const layers = await references.layersOf(lab);
   return { lab, source: { kind: 'folder', path: lab.folder }, bundle: built.bundle, layers, suites: [] };
 }

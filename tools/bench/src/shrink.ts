@@ -40,7 +40,7 @@ async function shrinkOne({ lab: labId, id }: Bug): Promise<number | undefined> {
   const lab = (await discoverLabs()).find((one) => one.id === labId);
   if (lab === undefined) throw new Error(`there is no lab ${labId}`);
   const built = await buildReference(lab, join(lab.folder, 'bugs', `${id}.json`));
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   const loaded: LoadedImplementation = {
     lab,
     source: { kind: 'reference' },

@@ -4,7 +4,7 @@
  *
  * @packageDocumentation
  */
-import { msg } from '@lockstep/sentences';
+import { isText, msg } from '@lockstep/sentences';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { Language } from '@lockstep/test-harness/runner';
 import { adviceFor } from './advice.ts';
@@ -27,11 +27,11 @@ export const go: Language = {
   isUntestable: ({ id }, { files }) => LABS.get(id)?.isUntestable?.(files) ?? false,
   yearsOf({ id }, { files }) {
     const solution = solutionFor(id, files);
-    return typeof solution === 'string' ? [] : solution.years.map(({ name }) => name);
+    return isText(solution) ? [] : solution.years.map(({ name }) => name);
   },
   recognize(lab, { files }, wanted) {
     const solution = solutionFor(lab.id, files);
-    if (typeof solution === 'string') return solution;
+    if (isText(solution)) return solution;
     return { id: 'go', edition: yearFor(solution, wanted).name, compiler: findToolchain().version };
   },
   partsOf: ({ id }, { edition: year }) => LABS.get(id)?.parts?.(yearNamed(year)),
@@ -60,9 +60,7 @@ export const go: Language = {
     // One archive may be graded for several labs.
     const labs = [...LABS.keys()].flatMap((id) => {
       const solution = solutionFor(id, sources.files);
-      return typeof solution === 'string'
-        ? []
-        : (ownFilesOf(sources, solution, yearFor(solution, undefined)) ?? []);
+      return isText(solution) ? [] : (ownFilesOf(sources, solution, yearFor(solution, undefined)) ?? []);
     });
     return filesToHandIn(sources, labs);
   },
@@ -75,14 +73,12 @@ export const go: Language = {
     lab && LABS.get(lab.id)?.isSelfContained === true ? [] : describeChanges(files),
   ownFiles({ id }, { files }) {
     const solution = solutionFor(id, files);
-    const programs = typeof solution === 'string' ? [] : programsOf(solution, yearFor(solution, undefined));
-    return new Map(
-      programs.flatMap(({ solution: one }) => (typeof one === 'string' ? [] : [...ownFiles(files, one)])),
-    );
+    const programs = isText(solution) ? [] : programsOf(solution, yearFor(solution, undefined));
+    return new Map(programs.flatMap(({ solution: one }) => (isText(one) ? [] : [...ownFiles(files, one)])));
   },
   async build(sources, lab, { isOwn = false, env = [], tests, announce } = {}) {
     const solution = solutionFor(lab.id, sources.files);
-    if (typeof solution === 'string') return { ok: false, code: 'syntax', message: solution };
+    if (isText(solution)) return { ok: false, code: 'syntax', message: solution };
     const year = yearFor(solution, lab.dialect?.edition);
     return buildBundle(isOwn ? vendored(sources) : sources, solution, { year, env, tests, announce });
   },

@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import type { Year } from './years.ts';
 
 /** What a solution must be able to do before a test can tell anything about it. Each includes those before it. */
@@ -22,7 +23,7 @@ export type Rule =
   | {
       /** The test doesn't run, and the others share its points. */
       readonly use: 'skipped';
-      readonly why: string;
+      readonly why: Text;
     };
 
 /** Returns the rule for one of a lab's own tests. */

@@ -29,7 +29,7 @@ describe('a compile error', () => {
     ['tester: m.CommandIndex undefined', "Lockstep's version"],
     [at('Persister redeclared\n\traft/lockstep_persister.go:9:6: other declaration'), "Lockstep's version"],
   ])('is in doubt if it says %s', (errors, reason) => {
-    expect(reasonToDoubtErrors(errors, FILES)).toContain(reason);
+    expect(String(reasonToDoubtErrors(errors, FILES))).toContain(reason);
   });
 
   it.each(['undefined: index', 'undefined: call', 'undefined: ErrNoKey', 'syntax error: unexpected }'])(
@@ -44,13 +44,13 @@ describe('a compile error', () => {
 
   it("is in doubt if a name of the tester's is missing, whatever the import is called", () => {
     const files = new Map([...FILES, ['mr/worker.go', 'package mr\nimport rf "course/raft"\n']]);
-    expect(reasonToDoubtErrors('mr/worker.go:3:1: undefined: rf.Timeout', files)).toContain(
+    expect(String(reasonToDoubtErrors('mr/worker.go:3:1: undefined: rf.Timeout', files))).toContain(
       'raft/raft_test.go',
     );
   });
 
   it("is in doubt if single files lack a name of the course's skeleton", () => {
-    expect(reasonToDoubtErrors(at('undefined: ErrNoKey'), new Map())).toContain("weren't handed in");
+    expect(String(reasonToDoubtErrors(at('undefined: ErrNoKey'), new Map()))).toContain("weren't handed in");
   });
 });
 

@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { englishOutcome } from '../../../test-harness/runner/test/english-outcome.ts';
 import { compile, CompilerStopped } from '../src/build/compile.ts';
 import { askGo, findToolchain } from '../src/build/toolchain.ts';
 import { go } from '../src/index.ts';
@@ -49,7 +50,7 @@ describe('the compiler', () => {
       'MiB',
     ],
   ])('refuses %s', async (_, files, message) => {
-    expect(await buildWith(files)).toEqual({
+    expect(englishOutcome(await buildWith(files))).toEqual({
       ok: false,
       code: /folder|download|repository/.test(message)
         ? 'refused-import'
@@ -61,7 +62,7 @@ describe('the compiler', () => {
   });
 
   it("lists a Make with other parameters for review, with Go's own message", async () => {
-    expect(await buildWith(exampleFiles({ 'me int, disk': 'me, port int, disk' }))).toEqual({
+    expect(englishOutcome(await buildWith(exampleFiles({ 'me int, disk': 'me, port int, disk' })))).toEqual({
       ok: false,
       code: 'refused-file',
       message: expect.stringContaining('not enough arguments in call to raft.Make'),
@@ -127,7 +128,7 @@ describe('the compiler', () => {
 
   it("blames a mistake in code that uses the tester's type", async () => {
     expect(
-      await buildWith({ ...TESTER, ...extra('func count(ts *Test) int { return ts.n }') }),
+      englishOutcome(await buildWith({ ...TESTER, ...extra('func count(ts *Test) int { return ts.n }') })),
     ).toMatchObject({
       code: 'syntax',
       message: expect.stringContaining('ts.n undefined'),
@@ -135,7 +136,7 @@ describe('the compiler', () => {
   });
 
   it("holds a module that needs Linux's system calls, and names a remedy", async () => {
-    expect(await buildWith(TTY)).toMatchObject({
+    expect(englishOutcome(await buildWith(TTY))).toMatchObject({
       code: 'refused-file',
       message: expect.stringMatching(/WebAssembly.*stub_wasip1\.go/),
     });
@@ -157,10 +158,10 @@ describe('the compiler', () => {
     const error: unknown = await compile(workspace, findToolchain(), { ...limits, fileMb: 256 }).catch(
       (thrown: unknown) => thrown,
     );
-    expect(error).toEqual(
-      new CompilerStopped(
-        `The compiler was stopped. It may use ${limits.cpuSeconds} s of CPU time and ${limits.dataMb} MiB of memory.`,
-      ),
+    expect(error).toBeInstanceOf(CompilerStopped);
+    expect(error).toHaveProperty(
+      'message',
+      `The compiler was stopped. It may use ${limits.cpuSeconds} s of CPU time and ${limits.dataMb} MiB of memory.`,
     );
   });
 

@@ -14,7 +14,8 @@ const KNOWN = {
   'persister.Save': digestsOf('persister', save(SAVES)).get('Save') ?? '',
   'tester.wait': digestsOf('tester', wait(WAITS)).get('wait') ?? '',
 };
-const changesIn = (path: string, text: string): string[] => describeChanges(new Map([[path, text]]), KNOWN);
+const changesIn = (path: string, text: string): string[] =>
+  describeChanges(new Map([[path, text]]), KNOWN).map(String);
 
 describe('a file of the course', () => {
   it.each([

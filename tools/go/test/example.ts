@@ -1,3 +1,4 @@
+import { isText } from '@lockstep/sentences';
 import type { Sources } from '@lockstep/test-harness/load';
 import {
   discoverLabs,
@@ -32,7 +33,7 @@ const RAFT = 'raft1/raft.go';
 /** Returns the example's sources after some edits. An edit of a file that doesn't exist creates it. */
 export async function planted(edits: readonly Edit[]): Promise<Sources> {
   const read = await readSubmission({ name: 'example', path: join(PACKAGE, 'example') }, { isOwn: true });
-  if (!read.ok) throw new Error(read.message);
+  if (!read.ok) throw new Error(String(read.message));
   const files = new Map(read.sources.files);
   for (const [from, to, file = RAFT] of edits) {
     const text = files.get(file) ?? '';
@@ -89,9 +90,9 @@ export async function codeFor(
     onlyFor(id, tests, await planted(edits)),
   ];
   const dialect = lab && go.recognize(lab, sources, year);
-  assert(lab !== undefined && typeof dialect === 'object', JSON.stringify(dialect));
+  assert(lab !== undefined && dialect !== undefined && !isText(dialect), JSON.stringify(dialect));
   const outcome = await go.build(sources, { id, dialect }, { env });
-  if (!outcome.ok) throw new Error(outcome.message);
+  if (!outcome.ok) throw new Error(String(outcome.message));
   return { lab: { ...lab, dialect }, implementation: outcome.bundle, layers: {} };
 }
 

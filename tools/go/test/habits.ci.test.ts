@@ -1,8 +1,10 @@
+import { isText } from '@lockstep/sentences';
 import { discoverLabs, runJob, type Row } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { englishOutcome } from '../../../test-harness/runner/test/english-outcome.ts';
 import { go } from '../src/index.ts';
 import { exampleFiles, sourcesOf } from './example-files.ts';
 import { needGo, PACKAGE } from './example.ts';
@@ -21,7 +23,8 @@ async function verdictOf(habit: string, record = false): Promise<Row['verdict'] 
   const built = await (building ??= go.build(SOURCES, { id: 'raft' }, { env: ['HABIT=?'] }));
   const lab = (await discoverLabs('raft')).find(({ id }) => id === 'raft');
   const dialect = lab && go.recognize(lab, SOURCES);
-  if (lab === undefined || typeof dialect !== 'object' || !built.ok) throw new Error(JSON.stringify(built));
+  if (lab === undefined || dialect === undefined || isText(dialect) || !built.ok)
+    throw new Error(JSON.stringify(built));
   const implementation = { ...built.bundle, js: built.bundle.js.replace('HABIT=?', `HABIT=${habit}`) };
   const runs = [{ test: 'raft/A/initial-election', seed: '1' }];
   const { rows } = await runJob(
@@ -117,7 +120,7 @@ describe('a program in Go', () => {
 
   it("isn't run without its hooks, and isn't blamed if only they fail", async () => {
     const files = { ...exampleFiles(), 'raft1/clash.go': 'package raft\nvar lockstepHooks int\n' };
-    expect(await go.build(sourcesOf(files), { id: 'raft' })).toMatchObject({
+    expect(englishOutcome(await go.build(sourcesOf(files), { id: 'raft' }))).toMatchObject({
       code: 'build-crashed',
       message: expect.stringContaining("couldn't add its hooks"),
     });

@@ -1,3 +1,4 @@
+import { isText } from '@lockstep/sentences';
 import { describe, expect, it } from 'vitest';
 import { yearNamed } from '../src/years.ts';
 import { wordCount } from '../src/labs/mapreduce/applications.ts';
@@ -59,7 +60,7 @@ it.each([
   const found = findMapReduce(
     new Map([['src/mr/a.go', `package mr\nfunc ${make} {}\nvar s = "${course}-mr-"`]]),
   );
-  expect(typeof found === 'string' ? found : found.years[0]?.name).toBe(year);
+  expect(isText(found) ? String(found) : found.years[0]?.name).toBe(year);
 });
 
 it('names the cause if the code is for the MapReduce lab of 2018', () => {
@@ -90,5 +91,5 @@ it.each([
       ],
     ]),
   );
-  expect(typeof found === 'string' ? found : found.years[0]?.name).toBe(year);
+  expect(isText(found) ? String(found) : found.years[0]?.name).toBe(year);
 });

@@ -59,7 +59,7 @@ describe('a recorded run of a Go solution', () => {
 
   it('gives each change, send and return to its own line, and to no other', async () => {
     const [outcome, { files }] = [await built(...EDITS), await planted(EDITS)];
-    if (!outcome.ok) throw new Error(outcome.message);
+    if (!outcome.ok) throw new Error(String(outcome.message));
     const notes: unknown[] = [];
     const note = ([place]: readonly SourcePlace[], text: string): void =>
       void notes.push([place && files.get(place.file)?.split('\n')[place.line - 1], text]);

@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
+import { englishOutcome } from '../../../test-harness/runner/test/english-outcome.ts';
 import { writeFiles } from '../src/build/compile.ts';
 import { withCachedModules } from '../src/build/modules.ts';
 import { findToolchain } from '../src/build/toolchain.ts';
@@ -69,7 +70,7 @@ describe("the user's module cache", () => {
   it('refuses a module by name if it embeds a binary file', async () => {
     const user = 'package raft\nimport _ "example.org/queue/table"\n';
     const sources = withModules({ ...exampleFiles(), 'go.mod': MANIFEST, 'raft1/user.go': user });
-    expect(await go.build(sources, { id: 'raft' })).toMatchObject({
+    expect(englishOutcome(await go.build(sources, { id: 'raft' }))).toMatchObject({
       message: expect.stringMatching(/data\.bin isn't text.* the module example\.org\/queue\./),
     });
   });
@@ -119,7 +120,7 @@ describe("the user's module cache", () => {
       ...Object.fromEntries(vendored({ 'go.mod': MANIFEST.replace('1.22', '1.15') })),
     };
     // Go gets to the example, which needs a later version, only after it has compiled the module's generics.
-    expect(await go.build(sourcesOf(files), { id: 'raft' })).toMatchObject({
+    expect(englishOutcome(await go.build(sourcesOf(files), { id: 'raft' }))).toMatchObject({
       message: expect.stringMatching(/^raft1\/raft\.go.* go1\.15/),
     });
   });
@@ -133,7 +134,7 @@ it("the command that we advise vendors a module, although MIT's main imports a p
     ['third/ring.go', 'package ring\n'],
     ['main/diskvd.go', 'package main\nimport _ "6.5840/diskv"\nimport _ "ring"\n'],
   ]);
-  const [, advised = ''] = /"go (mod vendor.*?)"/.exec(forOtherSystems('vendor/ring/ring.go')) ?? [];
+  const [, advised = ''] = /"go (mod vendor.*?)"/.exec(String(forOtherSystems('vendor/ring/ring.go'))) ?? [];
   spawnSync('go', advised.split(' '), { cwd, env: { ...process.env, GOPROXY: 'off' } });
   expect(existsSync(join(cwd, 'vendor/ring/ring.go'))).toBe(true);
 });

@@ -1,3 +1,4 @@
+import { isText, MessageError } from '@lockstep/sentences';
 import { describe, expect, it } from 'vitest';
 import { Descriptors } from '../src/files/descriptors.ts';
 import { FileError } from '../src/files/file-system.ts';
@@ -26,7 +27,7 @@ const SOURCES = {
 
 function supplyFor(lab: string, sources: Parameters<typeof ownFilesOf>[0]): Supply | undefined {
   const solution = solutionFor(lab, sources.files);
-  if (typeof solution === 'string') throw new Error(solution);
+  if (isText(solution)) throw new MessageError(solution);
   const own = ownFilesOf(sources, solution, yearNamed(solution.years[0]?.name));
   return own && supplyOf(own, solution);
 }

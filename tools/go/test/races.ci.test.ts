@@ -17,7 +17,7 @@ let building: Promise<string> | undefined;
 async function buildCases(...more: Edit[]): Promise<string> {
   const edits: Edit[] = [['go r.tick()', 'go runCase()'], ['', CASES, 'raft1/cases.go'], ...more];
   const built = await go.build(await planted(edits), { id: 'raft' }, { env: [RACE_VARIABLE] });
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   return (JSON.parse(built.bundle.js.replace(/^[^{]*|;$/g, '')) as { program: string }).program;
 }
 

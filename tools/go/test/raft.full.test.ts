@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { englishOutcome } from '../../../test-harness/runner/test/english-outcome.ts';
 import { AS_IN_2020, AS_IN_2024 } from './earlier-years.ts';
 import { built, needGo, outcomes, PACKAGE, placeOf, rowsOf, type Edit } from './example.ts';
 
@@ -235,7 +236,7 @@ describe('a failure in Go', () => {
   });
 
   it("is Go's own message for a compile error", async () => {
-    expect(await built(['r.postpone()', 'r.later()'])).toMatchObject({
+    expect(englishOutcome(await built(['r.postpone()', 'r.later()']))).toMatchObject({
       message: expect.stringMatching(/^raft1.raft.go:\d+:4: r.later undefined/),
     });
   });

@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { OTHER_ORDER } from '../src/build/goroutine-order.ts';
 import { AS_ON_LINUX } from '../src/build/linux.ts';
@@ -57,7 +58,7 @@ test('if Go lacks the files, there are no shortcuts', () => {
 test("if the shortcuts don't compile, a solution runs without them", { tags: 'full' }, async () => {
   const clash: Patch = [/$/, () => 'var lockstepWaiter int'];
   vi.mocked(withOverlay).mockImplementation((workspace) => withScheduler(workspace, clash));
-  const announce = vi.fn<(sentence: string) => void>();
+  const announce = vi.fn<(sentence: Text) => void>();
   await language.build(await planted([]), { id: 'raft' }, { announce });
   expect(announce).toHaveBeenCalledWith(OTHER_ORDER);
   expect(outcomes(await rowsOf(['A/re-election', 'C/persist-1']))).toEqual(['pass', 'pass']);

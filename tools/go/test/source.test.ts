@@ -1,3 +1,4 @@
+import { isText } from '@lockstep/sentences';
 import { describe, expect, it } from 'vitest';
 import { askGo } from '../src/build/toolchain.ts';
 import { LATEST } from '../src/years.ts';
@@ -111,7 +112,8 @@ describe('a Go submission', () => {
     });
 
     it.each(['raft', 'kv'])("doesn't choose between two folders in which %s is begun", (lab) => {
-      expect(solutionFor(lab, repository('kvraft', 'lab4/kvraft'))).toContain('more than one Raft');
+      const found = solutionFor(lab, repository('kvraft', 'lab4/kvraft'));
+      expect(isText(found) && String(found)).toContain('more than one Raft');
     });
   });
 
@@ -132,7 +134,8 @@ describe('a Go submission', () => {
         'raft1/raft.go',
         `${MAKE}\ntype RequestVoteArgs struct {}\n`,
       );
-      expect(solutionFor('raft', unbegun)).toContain('more than one Raft');
+      const found = solutionFor('raft', unbegun);
+      expect(isText(found) && String(found)).toContain('more than one Raft');
     });
   });
 

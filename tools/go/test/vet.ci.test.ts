@@ -1,3 +1,4 @@
+import { isText, MessageError } from '@lockstep/sentences';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -42,10 +43,10 @@ describe('go vet accepts the glue', { tags: 'full' }, () => {
 async function vetLab(lab: string, edits: readonly Edit[], name?: number): Promise<void> {
   const { files } = await planted(edits);
   const whole = solutionFor(lab, files);
-  if (typeof whole === 'string') throw new Error(whole);
+  if (isText(whole)) throw new MessageError(whole);
   const year = yearNamed(name ?? whole.years[0]?.name);
   for (const { solution } of programsOf(whole, year)) {
-    if (typeof solution === 'string') throw new Error(solution);
+    if (isText(solution)) throw new MessageError(solution);
     vet(files, solution, year);
   }
 }

@@ -37,7 +37,7 @@ class LimitedLexer extends Lexer {
   }
 }
 
-/** Does what `marked.lexer` does, but throws {@link SizeLimitError} instead of overflowing the stack or taking hours. */
+/** Like `marked.lexer`, but throws {@link SizeLimitError} instead of overflowing the stack or taking hours. */
 export function tokensOf(markdown: string, marked: Marked): Token[] {
   const { paragraphCharacters: limit } = MARKDOWN_LIMITS;
   const paragraphs = markdown.replace(PICTURE, '').split(/\n[ \t\r]*\n/);

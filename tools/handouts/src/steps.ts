@@ -30,7 +30,7 @@ export interface Section {
 }
 
 /** A teacher may paste pictures into a handout as text. Ours have about 50 KiB. */
-export const HANDOUT_LIMIT = { mib: 4, of: 'a handout' } as const;
+export const HANDOUT_LIMIT = { mib: 4, name: 'the limit for a handout' } as const;
 
 /** Marks a step that adds tests, but needs no new code. */
 export const HARDER_FAULTS = '<!-- harder faults -->';

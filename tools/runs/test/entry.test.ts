@@ -21,7 +21,8 @@ describe('a submission without the entry file', () => {
       unread: new Map<string, string>(),
       ...(archives === undefined ? {} : { archives }),
     };
-    expect(locateEntry(raft, sources)).toEqual({ missing });
+    const found = locateEntry(raft, sources);
+    expect([found.sources, String(found.missing)]).toEqual([undefined, missing]);
   });
 });
 

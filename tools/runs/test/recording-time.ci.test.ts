@@ -20,7 +20,7 @@ it('a recording that outlasts its CPU time leaves a file with the verdict and th
   const lab = new ReferenceCache(engine, await engine.discoverLabs('raft')).lab('raft');
   const files = new Map([['raft.ts', SLOW_TO_RECORD]]);
   const built = await engine.buildSources({ name: 'slow', root: '/slow', files, unread: new Map() }, lab);
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   const loaded: LoadedImplementation = {
     lab,
     bundle: built.bundle,

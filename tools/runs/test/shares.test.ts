@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import { describe, expect, test } from 'vitest';
 import { assess } from '../src/points/score.ts';
 import { dividePoints, type UndividedScore } from '../src/points/shares.ts';
@@ -86,7 +87,13 @@ describe('an avoidable situation that is never reached', () => {
   test('costs nothing once further seeds have been tried', () => {
     expect(assess({ ...evidence, runs: [served] })).toEqual({ next: 'more', count: 1 });
     expect(assess({ ...evidence, runs: [served, served, served, served] })).toMatchObject({
-      score: { status: 'pass', points: 2, passed: 4, void: 0, note: expect.stringContaining('led again') },
+      score: {
+        status: 'pass',
+        points: 2,
+        passed: 4,
+        void: 0,
+        note: expect.toSatisfy((note: Text) => String(note).includes('led again')),
+      },
     });
   });
 

@@ -1,3 +1,4 @@
+import { MessageError, msg } from '@lockstep/sentences';
 import { SOURCE_PATH } from '@lockstep/handouts/files';
 import { excessInRun, FIRST_ISSUE_ONLY } from '@lockstep/simulator/failure';
 import { deflateSync, Inflate, strToU8 } from 'fflate';
@@ -44,10 +45,8 @@ const anyVersion = z.object({ version: z.string().startsWith('lockstep-run/') })
 /** A run with all the code that it needs, whether it passes or fails. */
 export type SharedRun = z.infer<typeof sharedRunSchema>;
 
-/**
- * Thrown for a damaged link or file. The message completes a sentence that starts with the name of the link or file.
- */
-export class NotASharedRun extends Error {
+/** Thrown for a damaged link or file. */
+export class NotASharedRun extends MessageError {
   override readonly name = 'NotASharedRun';
 }
 
@@ -63,31 +62,36 @@ export function linkTo(address: string, run: SharedRun): string {
 /**
  * Reads the run from a text with a link. Returns `undefined` if the text has no link to a run.
  *
+ * @param name what messages call the link.
  * @throws {@link NotASharedRun}
  */
-export function parseLink(link: string): SharedRun | undefined {
+export function parseLink(link: string, name = 'The link'): SharedRun | undefined {
   const data = dataIn(link);
   if (data === undefined) return undefined;
   if (data.length > LINK_LIMITS.mib << 20)
-    throw new NotASharedRun(`is longer than ${LINK_LIMITS.mib} MiB; share the run as a file`);
+    throw new NotASharedRun(msg`${name} is longer than ${LINK_LIMITS.mib} MiB; share the run as a file.`);
   let json: unknown;
   try {
-    json = parseJson(unpack(Uint8Array.fromBase64(data, { alphabet: 'base64url' })));
+    json = parseJson(unpack(Uint8Array.fromBase64(data, { alphabet: 'base64url' }), name), name);
   } catch (error) {
     if (error instanceof NotASharedRun) throw error;
-    throw new NotASharedRun('is incomplete; some chat programs cut long links, so ask for the run as a file');
+    throw new NotASharedRun(
+      `${name} is incomplete; some chat programs cut long links, so ask for the run as a file.`,
+    );
   }
-  return checked(json);
+  return checked(json, name);
 }
 
 /** Unpacks piece by piece, and stops at the limit. */
-function unpack(packed: Uint8Array): string {
+function unpack(packed: Uint8Array, name: string): string {
   const decoder = new TextDecoder();
   let [text, bytes] = ['', 0];
   const inflate = new Inflate((piece, isLast) => {
     bytes += piece.length;
     if (bytes > LINK_LIMITS.unpackedMib << 20)
-      throw new NotASharedRun(`unpacks to more than ${LINK_LIMITS.unpackedMib} MiB; share the run as a file`);
+      throw new NotASharedRun(
+        msg`${name} unpacks to more than ${LINK_LIMITS.unpackedMib} MiB; share the run as a file.`,
+      );
     text += decoder.decode(piece, { stream: !isLast });
   });
   for (let at = 0; at < packed.length; at += PIECE_BYTES)
@@ -95,8 +99,8 @@ function unpack(packed: Uint8Array): string {
   return text;
 }
 
-function parseJson(text: string): unknown {
-  const excess = excessInRun(text);
+function parseJson(text: string, name: string): unknown {
+  const excess = excessInRun(text, name);
   if (excess !== undefined) throw new NotASharedRun(excess);
   return JSON.parse(text);
 }
@@ -104,18 +108,19 @@ function parseJson(text: string): unknown {
 /**
  * Reads a run file, or a text that contains a link. Returns `undefined` if the text is something else.
  *
+ * @param name what messages call the file.
  * @throws {@link NotASharedRun}
  */
-export function parseSharedRun(text: string): SharedRun | undefined {
+export function parseSharedRun(text: string, name = 'The file'): SharedRun | undefined {
   let json: unknown;
   try {
-    json = parseJson(text.replace(/^\ufeff/, ''));
+    json = parseJson(text.replace(/^\ufeff/, ''), name);
   } catch (error) {
     if (error instanceof NotASharedRun) throw error;
-    return parseLink(text);
+    return parseLink(text, name);
   }
-  if (typeof json === 'string') return parseLink(json);
-  return anyVersion.safeParse(json).success ? checked(json) : undefined;
+  if (typeof json === 'string') return parseLink(json, name);
+  return anyVersion.safeParse(json).success ? checked(json, name) : undefined;
 }
 
 /** Finds a link's data in a message or a shortcut file, even if a mail program has wrapped or quoted its lines. */
@@ -127,11 +132,11 @@ function dataIn(text: string): string | undefined {
   return data.length % 4 === 1 ? data.slice(0, -1) : data;
 }
 
-function checked(json: unknown): SharedRun {
+function checked(json: unknown, name: string): SharedRun {
   const { data, error } = sharedRunSchema.safeParse(json, FIRST_ISSUE_ONLY);
   if (data !== undefined) return data;
   const path = error.issues[0]?.path.join('.') ?? '';
   if (path === 'version')
-    throw new NotASharedRun(`needs a newer Lockstep; this one reads ${SHARED_RUN_VERSION}`);
-  throw new NotASharedRun(`is damaged at ${JSON.stringify(path.slice(0, 100))}`);
+    throw new NotASharedRun(`${name} needs a newer Lockstep; this one reads ${SHARED_RUN_VERSION}.`);
+  throw new NotASharedRun(`${name} is damaged at ${JSON.stringify(path.slice(0, 100))}.`);
 }

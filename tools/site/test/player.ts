@@ -43,7 +43,7 @@ export function codeOf(id: string, bug?: string, entry?: string): Promise<Implem
 export async function patchedCode(id: string, patch?: string, entry?: string): Promise<Implementation> {
   const lab = labOf(id);
   const built = await buildReference(entry === undefined ? lab : { reference: entry, libraries: {} }, patch);
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   const make = runInThisContext(`(module) => { ${toNodeModule(built.bundle)} return module.exports; }`)({});
   return { name: id, instantiate: () => make(api), describeStack: () => '' };
 }

@@ -13,7 +13,7 @@ async function build(id: string, patch?: string): Promise<Bundle> {
   const lab = labs.find((one) => one.id === id);
   if (lab === undefined) throw new Error(`there is no lab ${id}`);
   const built = await buildReference(lab, patch);
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   return built.bundle;
 }
 

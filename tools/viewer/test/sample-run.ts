@@ -22,7 +22,7 @@ export async function viewOfRun(test: string, bug?: string): Promise<RunView> {
     lab,
     bug === undefined ? undefined : join(lab.folder, 'bugs', `${bug}.json`),
   );
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   const runs = [{ test, seed: '1' }];
   const rows: Row[] = [];
   const job = { lab, implementation: built.bundle, layers: {}, runs, record: true, inspect: true };

@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import type { BuildFailureCode } from '../submission/sources.ts';
 
 /** A request to a build child, sent as one line of JSON on its standard input. */
@@ -29,7 +30,7 @@ export type BuildReply =
       /** The entry file and the submission's files that it imports, directly or indirectly. */
       readonly reached: readonly string[];
     }
-  | { readonly ok: false; readonly code: BuildFailureCode; readonly message: string };
+  | { readonly ok: false; readonly code: BuildFailureCode; readonly message: Text };
 
 /** Reports whether the submission crashed the bundler. That child can't be reused. */
 export function hasCrashed(reply: BuildReply): boolean {
@@ -64,4 +65,4 @@ export interface Bundle {
 /** The result of bundling. A failure is the submission's fault, and its message gives the file and line if known. */
 export type BuildOutcome =
   | { readonly ok: true; readonly bundle: Bundle }
-  | { readonly ok: false; readonly code: BuildFailureCode; readonly message: string };
+  | { readonly ok: false; readonly code: BuildFailureCode; readonly message: Text };

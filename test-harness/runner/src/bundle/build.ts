@@ -166,8 +166,8 @@ async function refusable(build: () => Promise<BuildOutcome>): Promise<BuildOutco
   try {
     return await build();
   } catch (error) {
-    if (error instanceof Refusal) return { ok: false, code: error.code, message: error.message };
-    if (error instanceof PatchError) return { ok: false, code: 'bad-patch', message: error.message };
+    if (error instanceof Refusal) return { ok: false, code: error.code, message: error.text };
+    if (error instanceof PatchError) return { ok: false, code: 'bad-patch', message: error.text };
     throw error;
   }
 }

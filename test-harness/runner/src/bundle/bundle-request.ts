@@ -1,3 +1,4 @@
+import { mapText, msg, type Text } from '@lockstep/sentences';
 import type * as Bundler from 'esbuild';
 import type { BuildFailure, BuildOptions, Location, Message, PartialMessage, Plugin } from 'esbuild';
 import nodePath from 'node:path';
@@ -10,7 +11,7 @@ import {
 } from './build-request.ts';
 import { withClassNames } from './class-names.ts';
 import { findForbiddenCall } from './forbidden-calls.ts';
-import { hasOldDecorators, SETTINGS } from '../submission/sources.ts';
+import { hasOldDecorators, SETTINGS, type BuildFailureCode } from '../submission/sources.ts';
 import { MODULE_NAMESPACE } from './module-code.ts';
 import { withoutSourceMap } from './own-map.ts';
 import { resolveImport } from './resolve-import.ts';
@@ -110,8 +111,7 @@ function memoryPlugin(request: BuildRequest): Plugin {
       build.onResolve({ filter: /.*/ }, ({ kind, path, importer }) => {
         if (kind === 'entry-point') return { path: request.entry, namespace: SUBMISSION };
         if (kind === 'dynamic-import') return refusal(DYNAMIC_IMPORT);
-        if (kind === 'require-call' || kind === 'require-resolve')
-          return refusal("uses require(), which isn't allowed in a submission");
+        if (kind === 'require-call' || kind === 'require-resolve') return refusal(forbidden('require()'));
         const found = resolveImport(path, importer, names);
         if (found.to === 'file') return { path: found.path, namespace: SUBMISSION };
         if (found.to === 'module') return { path: found.path, namespace: MODULE_NAMESPACE };
@@ -133,9 +133,7 @@ function memoryPlugin(request: BuildRequest): Plugin {
         if (seen.call === undefined) return { contents: withoutSourceMap(contents), loader: 'ts' };
         const place = { file: path, line: seen.call.line, column: seen.call.column };
         return refusal(
-          seen.call.name === 'import()'
-            ? DYNAMIC_IMPORT
-            : `uses ${seen.call.name}, which isn't allowed in a submission`,
+          seen.call.name === 'import()' ? DYNAMIC_IMPORT : forbidden(seen.call.name),
           'refused-import',
           place,
         );
@@ -146,7 +144,7 @@ function memoryPlugin(request: BuildRequest): Plugin {
       }));
       // Never read a file that esbuild found by expanding a pattern.
       build.onLoad({ filter: /.*/, namespace: 'file' }, () =>
-        refusal("uses import() or require() with a pattern, which isn't allowed in a submission"),
+        refusal(forbidden('import() or require() with a pattern')),
       );
       build.onLoad({ filter: /.*/, namespace: API }, ({ path }) => {
         const lines =
@@ -168,12 +166,22 @@ function reasonOf(path: string, unread: ReadonlyMap<string, string>): string | u
   return undefined;
 }
 
+/** Why the plugin rejects a file. esbuild hands it back unchanged, as the error's `detail`. */
+interface Rejection {
+  readonly code: BuildFailureCode;
+  readonly why: Text;
+}
+
 function refusal(
-  text: string,
-  code = 'refused-import',
+  why: Text,
+  code: BuildFailureCode = 'refused-import',
   location: Partial<Location> | null = null,
 ): { errors: PartialMessage[] } {
-  return { errors: [{ text, detail: code, location }] };
+  return { errors: [{ text: String(why), detail: { code, why } satisfies Rejection, location }] };
+}
+
+function forbidden(call: string): Text {
+  return msg`uses ${call}, which isn't allowed in a submission`;
 }
 
 const CRASHED = {
@@ -192,9 +200,8 @@ function describeFailure(error: unknown, files: ReadonlyMap<string, string>): Bu
   if (text === undefined) return CRASHED;
   // `withoutSourceMap` added a line to the text.
   const line = Math.min(location.line, text.split('\n').length);
-  const code =
-    first.detail === 'refused-import' || first.detail === 'refused-file' ? first.detail : codeOf(first);
-  return { ok: false, code, message: printable(`${path}:${line}: ${wordsFor(first)}.`) };
+  const { code = codeOf(first), why = wordsFor(first) } = (first.detail ?? {}) as Partial<Rejection>;
+  return { ok: false, code, message: mapText(msg`${path}:${line}: ${why}.`, printable) };
 }
 
 function codeOf(message: Message): 'refused-import' | 'syntax' {
@@ -210,17 +217,18 @@ const TOP_LEVEL_AWAIT =
   "uses await outside of a function, which isn't allowed in a submission because its files load " +
   'synchronously. Move it into an async function, and call that when the server starts';
 
-function wordsFor(message: Message): string {
+function wordsFor(message: Message): Text {
   if (message.id === 'unsupported-dynamic-import') return DYNAMIC_IMPORT;
-  if (/-require(-call)?$/.test(message.id)) return "uses require(), which isn't allowed in a submission";
+  if (/-require(-call)?$/.test(message.id)) return forbidden('require()');
   if (message.text.startsWith('Top-level await')) return TOP_LEVEL_AWAIT;
   const [, file, name = ''] = /^No matching export in "([^"]*)" for import "(.*)"$/.exec(message.text) ?? [];
-  if (file === `${API}:api`) return `imports "${name}", which @lockstep/api does not export`;
+  if (file === `${API}:api`) return msg`imports "${name}", which ${'@lockstep/api'} does not export`;
   for (const [module, { entry, lacks = {} }] of Object.entries(MODULES)) {
     if (file !== `${MODULE_NAMESPACE}:${MODULES_FOLDER}/${entry}`) continue;
-    return Object.hasOwn(lacks, name)
-      ? `imports "${name}", which ${module} doesn't have here. ${lacks[name]}`
-      : `imports "${name}", which ${module} does not export`;
+    const remedy = Object.hasOwn(lacks, name) ? lacks[name] : undefined;
+    return remedy === undefined
+      ? msg`imports "${name}", which ${module} does not export`
+      : msg`imports "${name}", which ${module} doesn't have here. ${remedy}`;
   }
   return message.text.replaceAll(`${SUBMISSION}:`, '').replace(/\.$/, '');
 }

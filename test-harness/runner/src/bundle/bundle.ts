@@ -1,4 +1,6 @@
+import { msg, type Text } from '@lockstep/sentences';
 import * as api from '@lockstep/api';
+import { packedTextSchema } from '@lockstep/simulator/failure';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as z from 'zod';
@@ -53,7 +55,7 @@ const CODES = [
 
 const replySchema = z.discriminatedUnion('ok', [
   z.object({ ok: z.literal(true), js: z.string(), map: z.string(), reached: z.array(z.string()) }),
-  z.object({ ok: z.literal(false), code: z.enum(CODES), message: z.string().max(2000) }),
+  z.object({ ok: z.literal(false), code: z.enum(CODES), message: packedTextSchema }),
 ]);
 
 /**
@@ -164,20 +166,18 @@ function parseReply(line: string): Reply | undefined {
 function noEntry(sources: Sources, entry: string): BuildOutcome {
   const reason = sources.unread.get(entry);
   if (reason !== undefined) return { ok: false, code: 'refused-file', message: `${entry} ${reason}.` };
-  return {
-    ok: false,
-    code: 'no-entry',
-    message: `There is no ${entry} in ${show(sources.name)}; ${describeOtherFiles([...sources.files.keys()], entry)}.`,
-  };
+  return { ok: false, code: 'no-entry', message: describeMissingEntry(sources, entry) };
 }
 
-/** Describes what a submission contains when its entry file is missing. */
-function describeOtherFiles(paths: readonly string[], entry: string): string {
+/** Describes what a submission contains instead of its entry file. */
+function describeMissingEntry(sources: Sources, entry: string): Text {
+  const [name, paths] = [show(sources.name), [...sources.files.keys()]];
   const below = paths.filter((path) => path.endsWith(`/${entry}`)).map((path) => show(path));
-  if (below.length > 0) return `there is ${below.slice(0, 3).join(' and ')}`;
+  if (below.length > 0)
+    return msg`There is no ${entry} in ${name}; there is ${below.slice(0, 3).join(' and ')}.`;
+  if (paths.length === 0) return msg`There is no ${entry} in ${name}; it holds no TypeScript file.`;
   const top = paths.filter((path) => !path.includes('/'));
-  const shown = (top.length > 0 ? top : paths).slice(0, 5).join(', ');
-  return `it holds ${shown === '' ? 'no TypeScript file' : shown}`;
+  return msg`There is no ${entry} in ${name}; it holds ${(top.length > 0 ? top : paths).slice(0, 5).join(', ')}.`;
 }
 
 function died(end: ChildExit): BuildOutcome {

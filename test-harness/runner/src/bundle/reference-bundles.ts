@@ -1,3 +1,4 @@
+import { MessageError } from '@lockstep/sentences';
 import { buildReference } from './build.ts';
 import type { BuildOutcome, Bundle } from './build-request.ts';
 import type { LabInfo } from '../lab-info.ts';
@@ -19,5 +20,5 @@ export async function layerBundles(labs: readonly LabInfo[], lab: LabInfo): Prom
 /** Returns the bundle, or throws the build's error message. */
 export function builtOrThrow(outcome: BuildOutcome): Bundle {
   if (outcome.ok) return outcome.bundle;
-  throw new Error(outcome.message);
+  throw new MessageError(outcome.message);
 }

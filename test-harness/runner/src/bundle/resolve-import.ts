@@ -1,3 +1,4 @@
+import { msg, type Text } from '@lockstep/sentences';
 import { posix } from 'node:path';
 import { isModuleFile, moduleNamed, MODULES, MODULES_FOLDER } from '../solution/modules/names.ts';
 import { remedyFor } from '../solution/modules/remedies.ts';
@@ -7,7 +8,7 @@ import type { BuildFailureCode } from '../submission/sources.ts';
 export type Resolution =
   | { readonly to: 'file' | 'module'; readonly path: string }
   | { readonly to: 'api' | 'nothing' }
-  | { readonly to: 'refusal'; readonly code: BuildFailureCode; readonly why: string };
+  | { readonly to: 'refusal'; readonly code: BuildFailureCode; readonly why: Text };
 
 /** The files of a submission. */
 export interface FileNames {
@@ -49,7 +50,7 @@ export function resolveImport(specifier: string, importer: string, files: FileNa
     const names = ['@lockstep/api', ...Object.keys(MODULES)].map((name) => JSON.stringify(name)).join(', ');
     const remedy = remedyFor(specifier);
     return refuse(
-      `imports ${quoted}; a submission may import ${names} and its own files by a relative path. ${remedy}`,
+      msg`imports ${quoted}; a submission may import ${names} and its own files by a relative path. ${remedy}`,
     );
   }
   const base = posix.join(posix.dirname(importer), specifier).replace(/\/$/, '').normalize('NFC');
@@ -57,7 +58,7 @@ export function resolveImport(specifier: string, importer: string, files: FileNa
   const inCopy = EDITORS_COPY.exec(base);
   if (inCopy !== null) return { to: inCopy[1] === 'globals' ? 'nothing' : 'api' };
   if (base === '..' || base.startsWith('../'))
-    return refuse(`imports ${quoted}, which leaves the submission's folder`);
+    return refuse(msg`imports ${quoted}, which leaves the submission's folder`);
   const isFolder = /(?:^|\/)\.{0,2}$/.test(specifier);
   const candidates = [
     ...(isFolder ? [] : SUFFIXES.map((suffix) => base + suffix)),
@@ -78,10 +79,11 @@ export function resolveImport(specifier: string, importer: string, files: FileNa
   const meant = inAnotherCase(candidates, files);
   if (meant !== undefined)
     return refuse(
-      `imports ${quoted}, but the file is named ${JSON.stringify(meant)}, and letter case matters`,
+      msg`imports ${quoted}, but the file is named ${JSON.stringify(meant)}, and letter case matters`,
     );
-  const which = OTHER_SCRIPT.test(specifier) ? 'no such file in TypeScript (.ts, .mts)' : 'no such file';
-  return refuse(`imports ${quoted}, but the submission has ${which}`);
+  if (OTHER_SCRIPT.test(specifier))
+    return refuse(msg`imports ${quoted}, but the submission has no such file in TypeScript (.ts, .mts)`);
+  return refuse(msg`imports ${quoted}, but the submission has no such file`);
 }
 
 /** Finds the file that a candidate would name on macOS or Windows. */
@@ -96,6 +98,6 @@ function fromOutput(base: string): string[] {
   return base.endsWith('.mjs') ? [`${base.slice(0, -4)}.mts`] : [];
 }
 
-function refuse(why: string): Resolution {
+function refuse(why: Text): Resolution {
   return { to: 'refusal', code: 'refused-import', why };
 }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import {
   getBOMEncoding,
   legacyHookDecode,
@@ -43,18 +43,20 @@ export class UnreadableText extends Error {
    *
    * @param setting what the user writes before an encoding's name, such as `--encoding`, if there is such a setting.
    */
-  describe(file: string, setting?: string): string {
-    const { problem, encoding } = this;
-    const place = `${file}, line ${this.line}`;
+  describe(file: string, setting?: string): Text {
+    const { problem, line, encoding } = this;
     const named = `${setting} ${encoding}`;
     if (problem === 'damaged')
-      return `${place}, isn't valid ${encoding}. Retype that line, and save the file.`;
+      return msg`${file}, line ${line}, isn't valid ${encoding}. Retype that line, and save the file.`;
     if (problem === 'ambiguous')
-      return `${place}, could be UTF-8 or ${encoding}. Save all files as UTF-8, and remove "${named}".`;
+      return msg`${file}, line ${line}, could be UTF-8 or ${encoding}. Save all files as UTF-8, and remove "${named}".`;
     if (problem === 'invalid' && encoding !== 'utf-8')
-      return `${place}, isn't valid ${encoding}. Correct "${named}", or remove it and save all files as UTF-8.`;
-    const found = problem === 'nul' ? 'has a NUL character' : "isn't valid UTF-8";
-    const message = `${place}, ${found}. Save the file as UTF-8.`;
+      return msg`${file}, line ${line}, isn't valid ${encoding}. Correct "${named}", or remove it and save all files as
+        UTF-8.`;
+    const message =
+      problem === 'nul'
+        ? msg`${file}, line ${line}, has a NUL character. Save the file as UTF-8.`
+        : msg`${file}, line ${line}, isn't valid UTF-8. Save the file as UTF-8.`;
     if (setting === undefined) return message;
     return problem === 'nul'
       ? msg`${message} Or, if all of it is UTF-16, add "${setting} utf-16le" (or utf-16be).`

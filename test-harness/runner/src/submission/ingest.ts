@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { isOtherEntry, isOtherSource } from '../language-files.ts';
 import {
   closeSync,
@@ -232,7 +232,7 @@ export interface SubmissionLocation {
 /** The outcome of reading a submission. */
 export type ReadOutcome =
   | { readonly ok: true; readonly sources: Sources }
-  | { readonly ok: false; readonly code: BuildFailureCode; readonly message: string };
+  | { readonly ok: false; readonly code: BuildFailureCode; readonly message: Text };
 
 /** Reads a submission into memory once. All later steps use that copy. */
 export async function readSubmission(
@@ -263,7 +263,7 @@ export async function readSubmission(
     const wantsOther = filterFor(sources.files, sources.others);
     return { ok: true, sources: wantsOther === undefined ? sources : await readGo({ ...inGo, wantsOther }) };
   } catch (error) {
-    if (error instanceof Refusal) return { ok: false, code: error.code, message: error.message };
+    if (error instanceof Refusal) return { ok: false, code: error.code, message: error.text };
     throw error;
   }
 }

@@ -1,3 +1,4 @@
+import { MessageError } from '@lockstep/sentences';
 import * as z from 'zod';
 
 const changeSchema = z.strictObject({
@@ -33,7 +34,7 @@ const bugSchema = z.strictObject({
 export type Bug = z.infer<typeof bugSchema>;
 
 /** A bug file is malformed, or no longer applies to the reference. */
-export class PatchError extends Error {
+export class PatchError extends MessageError {
   override readonly name = 'PatchError';
 }
 

@@ -2,7 +2,7 @@ import { SizeLimitError, readLimited } from '@lockstep/files';
 import { parseBug, PatchError, type Bug } from './patch.ts';
 
 /** Our largest bug file has 3 KiB. The format has three levels, so the nesting needs no limit of its own. */
-export const BUG_FILE_LIMIT = { mib: 1, of: 'a bug file' } as const;
+export const BUG_FILE_LIMIT = { mib: 1, name: 'the limit for a bug file' } as const;
 
 /**
  * Reads a bug file.
@@ -15,7 +15,7 @@ export function readBug(file: string, name: string = file): Bug {
   try {
     text = readLimited(file, BUG_FILE_LIMIT).toString();
   } catch (error) {
-    throw new PatchError(error instanceof SizeLimitError ? error.message : `There is no bug file ${file}.`);
+    throw new PatchError(error instanceof SizeLimitError ? error.text : `There is no bug file ${file}.`);
   }
   return parseBug(text, name);
 }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { MessageError, msg, type Text } from '@lockstep/sentences';
 import { isOtherSource, LANGUAGE_FILES } from '../language-files.ts';
 import { isOwnTest } from '@lockstep/simulator/suite';
 import { visibleText } from '@lockstep/simulator/trace';
@@ -75,12 +75,12 @@ interface Libraries {
 }
 
 /** The reason why a submission is rejected. */
-export class Refusal extends Error {
+export class Refusal extends MessageError {
   override readonly name = 'Refusal';
   readonly code: BuildFailureCode;
 
-  constructor(code: BuildFailureCode, message: string) {
-    super(message);
+  constructor(code: BuildFailureCode, text: Text) {
+    super(text);
     this.code = code;
   }
 }
@@ -136,10 +136,12 @@ export class SourceCollector {
     if (++this.#entries <= INGEST_LIMITS.entries) return;
     // A folder is counted before those inside it, so the last one is the deepest.
     const [crowded] = [...this.#entriesBelow].findLast(([, count]) => count > this.#entries / 2) ?? [];
-    const message = msg`The ${this.#what} holds more than ${INGEST_LIMITS.entries} files.`;
+    const [what, { entries }] = [this.#what, INGEST_LIMITS];
     throw new Refusal(
       'refused-file',
-      crowded === undefined ? message : `${message} Most are in ${show(crowded)}.`,
+      crowded === undefined
+        ? msg`The ${what} holds more than ${entries} files.`
+        : msg`The ${what} holds more than ${entries} files. Most are in ${show(crowded)}.`,
     );
   }
 

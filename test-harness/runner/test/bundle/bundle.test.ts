@@ -1,12 +1,13 @@
 import { symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { englishOutcome } from '../english-outcome.ts';
 import { buildFolder, buildReference } from '../../src/index.ts';
 import { build, bundle, echoLab, folderOf, logsOf, runOne } from '../run/echo.ts';
 
 async function failure(code: string | Readonly<Record<string, string>>): Promise<string> {
   const outcome = await build(code);
-  return outcome.ok ? 'it was bundled' : `${outcome.code}: ${outcome.message}`;
+  return outcome.ok ? 'it was bundled' : `${outcome.code}: ${String(outcome.message)}`;
 }
 
 describe('bundling a submission', () => {
@@ -175,7 +176,7 @@ describe('bundling a submission', () => {
   it("explains why an existing file can't be imported", async () => {
     const folder = folderOf({ 'echo.ts': `import x from './big.json'; export default x;` });
     writeFileSync(join(folder, 'big.json'), `"${'x'.repeat(1 << 20)}"`);
-    expect(await buildFolder(folder, await echoLab())).toEqual({
+    expect(englishOutcome(await buildFolder(folder, await echoLab()))).toEqual({
       ok: false,
       code: 'refused-file',
       message: 'echo.ts:1: imports "./big.json", but "big.json" is larger than 1 MiB.',
@@ -185,7 +186,7 @@ describe('bundling a submission', () => {
   it('explains why nothing in a linked folder can be imported', async () => {
     const folder = folderOf({ 'echo.ts': `import x from './lib/x.ts'; export default x;` });
     symlinkSync(folderOf({ 'x.ts': 'export default 1;' }), join(folder, 'lib'));
-    expect(await buildFolder(folder, await echoLab())).toMatchObject({
+    expect(englishOutcome(await buildFolder(folder, await echoLab()))).toMatchObject({
       code: 'refused-file',
       message: expect.stringMatching(
         /^echo\.ts:1: imports "\.\/lib\/x\.ts", but .* is a link, and links aren't/,
@@ -204,7 +205,7 @@ describe('bundling a submission', () => {
   it('gives a debugger the original files', async () => {
     const folder = folderOf({ 'echo.ts': 'export default () => ({});' });
     const outcome = await buildFolder(folder, await echoLab(), { debug: true });
-    if (!outcome.ok) throw new Error(outcome.message);
+    if (!outcome.ok) throw new Error(String(outcome.message));
     expect(JSON.parse(outcome.bundle.map)).toMatchObject({
       sources: [`file://${folder}/echo.ts`],
       sourcesContent: ['export default () => ({});'],
@@ -257,7 +258,7 @@ describe('the reference', () => {
 
   it('may be built from libraries, which submissions cannot import', async () => {
     const outcome = await buildReference(await echoLab());
-    if (!outcome.ok) throw new Error(outcome.message);
+    if (!outcome.ok) throw new Error(String(outcome.message));
     const { sources } = JSON.parse(outcome.bundle.map) as { sources: string[] };
     expect(sources).toContain('echo-words/hello.ts');
     expect(await build(`import 'echo-words';`)).toMatchObject({ code: 'refused-import' });
@@ -281,7 +282,7 @@ describe('the reference', () => {
     };
     const folder = folderOf({ 'rude.json': JSON.stringify(patch), 'bad.json': '{}' });
     const outcome = await buildReference(await echoLab(), join(folder, 'rude.json'));
-    if (!outcome.ok) throw new Error(outcome.message);
+    if (!outcome.ok) throw new Error(String(outcome.message));
     expect(outcome.bundle.name).toBe('reference + rude');
     expect(outcome.bundle.js).toContain('bye from');
     expect(await buildReference(await echoLab(), join(folder, 'bad.json'))).toMatchObject({

@@ -1,5 +1,6 @@
 import { LineIndex } from '@lockstep/simulator/trace';
 import { describe, expect, it } from 'vitest';
+import { englishOutcome } from '../english-outcome.ts';
 import { constantsOf } from '../../src/bundle/constants.ts';
 import { instrumentCoverage, instrumentSteps, instrumentStops } from '../../src/bundle/inserted-calls.ts';
 import { topLevelOf } from '../../src/bundle/harden-module.ts';
@@ -74,7 +75,7 @@ describe("a solution in Node 26's syntax", () => {
 
   it('is still searched for forbidden calls', async () => {
     const source = `${CODE['echo.ts']}\nexport const load = (name: string) => import('./' + name);`;
-    expect(await build({ ...CODE, 'echo.ts': source })).toMatchObject({
+    expect(englishOutcome(await build({ ...CODE, 'echo.ts': source }))).toMatchObject({
       message:
         "echo.ts:20: uses import(), which isn't allowed in a submission. " +
         'Use an import statement at the top of the file.',

@@ -41,7 +41,7 @@ export async function bundle(code: string | Readonly<Record<string, string>>): P
     debug: false,
     keepsSources: true,
   });
-  if (!outcome.ok) throw new Error(outcome.message);
+  if (!outcome.ok) throw new Error(String(outcome.message));
   return outcome.bundle;
 }
 

@@ -132,13 +132,13 @@ describe('a refusal', () => {
   });
 
   it('offers a setting only where it can help', () => {
-    expect(new UnreadableText('invalid', 2, 'utf-8').describe('a.txt')).toBe(
+    expect(String(new UnreadableText('invalid', 2, 'utf-8').describe('a.txt'))).toBe(
       "a.txt, line 2, isn't valid UTF-8. Save the file as UTF-8.",
     );
-    expect(new UnreadableText('invalid', 2, 'gbk').describe('a.txt', '--encoding')).toContain(
+    expect(String(new UnreadableText('invalid', 2, 'gbk').describe('a.txt', '--encoding'))).toContain(
       'Correct "--encoding gbk"',
     );
-    expect(new UnreadableText('damaged', 2, 'utf-8').describe('a.txt', '--encoding')).not.toContain(
+    expect(String(new UnreadableText('damaged', 2, 'utf-8').describe('a.txt', '--encoding'))).not.toContain(
       '--encoding',
     );
   });

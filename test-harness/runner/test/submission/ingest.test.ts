@@ -99,7 +99,10 @@ describe('reading a submission', () => {
     const collector = new SourceCollector('folder');
     for (let i = 0; i < INGEST_LIMITS.entries; i++) collector.countEntry(pathOf(i));
     expect(() => collector.countEntry('raft.go')).toThrow(
-      new Refusal('refused-file', `The folder holds more than 20000 files.${cause}`),
+      expect.objectContaining({
+        code: 'refused-file',
+        message: `The folder holds more than 20000 files.${cause}`,
+      }),
     );
   });
 

@@ -16,7 +16,7 @@ const opening = (...paths: string[]): Files => ({
 /** Returns the size of each file whose contents were read, and `null` for the others. */
 async function othersAt(path: string): Promise<Record<string, number | null>> {
   const read = await readSubmission({ name: 'work', path });
-  if (!read.ok) throw new Error(read.message);
+  if (!read.ok) throw new Error(String(read.message));
   return Object.fromEntries(
     [...(read.sources.others ?? [])].map(([name, { bytes }]) => [name, bytes?.length ?? null]),
   );

@@ -10,7 +10,7 @@ export {
   makeFailure,
 } from './failure-file.ts';
 export type { Failure, FailureContext } from './failure-file.ts';
-export { contradictsSchema, phraseSchema, quickPhraseSchema } from './phrase-schema.ts';
+export { contradictsSchema, packedTextSchema, phraseSchema, quickPhraseSchema } from './phrase-schema.ts';
 export { NotAFailureFile, parseFailure } from './parse-failure.ts';
 export { excessInRun, FIRST_ISSUE_ONLY, RUN_FILE_LIMITS } from './run-file-limits.ts';
 export { upgradeBoundName } from '../migrations/bound-names.ts';

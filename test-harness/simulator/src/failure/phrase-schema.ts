@@ -1,4 +1,4 @@
-import type { Phrase } from '@lockstep/sentences';
+import { unpackText, type Phrase, type Text } from '@lockstep/sentences';
 import * as z from 'zod';
 import { isPhrase, MAX_DEPTH, MAX_NAME, MAX_TEXT } from '../trace/bounded.ts';
 
@@ -17,6 +17,14 @@ export function phraseSchemaOf(depth: number): z.ZodType<Phrase> {
 
 /** Validates a phrase from a file or another process. */
 export const phraseSchema = phraseSchemaOf(MAX_DEPTH);
+
+/** Validates and unpacks a text from a file or another process; see `packText`. */
+export const packedTextSchema: z.ZodType<Text> = z
+  .union([
+    z.string().max(MAX_TEXT),
+    z.strictObject({ english: z.string().max(MAX_TEXT), phrase: phraseSchema }),
+  ])
+  .transform(unpackText);
 
 /** Accepts the same phrases as {@link phraseSchema}, but doesn't copy them or say what is wrong. */
 export const quickPhraseSchema = z.custom<Phrase>(

@@ -72,7 +72,7 @@ async function loadBug(references: ReferenceCache, lab: LabInfo, bug: Bug): Prom
   const sources = readReference(references.lab(bug.layer ?? lab.id));
   const files = applyBug(bug, sources.files);
   const built = await sources.bundleWith(`reference + ${bug.id}`, files);
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   const { bundle } = built;
   const correct = await references.load(lab);
   const patched =

@@ -71,7 +71,7 @@ export class Trials {
       untilDecided: true,
       references: this.#references,
     });
-    if (internalError !== undefined) throw new Error(internalError);
+    if (internalError !== undefined) throw new Error(String(internalError));
     return scores;
   }
 
@@ -110,7 +110,7 @@ export class Trials {
       unread: new Map(),
     };
     const built = await this.#engine.buildSources(sources, lab);
-    if (!built.ok) throw new Error(built.message);
+    if (!built.ok) throw new Error(String(built.message));
     const layers = await this.#references.layersOf(lab);
     const loaded: LoadedImplementation = {
       lab,

@@ -1,3 +1,4 @@
+import { isText, joinTexts } from '@lockstep/sentences';
 import { digestSources, mapWithSources, type Sources } from '@lockstep/test-harness/load';
 import type { BuildOutcome, Bundle } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
@@ -51,20 +52,23 @@ export async function buildBundle(
       continue;
     }
     try {
-      if (typeof solution === 'string') throw new IncompleteSubmissionError(solution);
+      if (isText(solution)) throw new IncompleteSubmissionError(solution);
       const { program, workspace } = await buildWithFallbacks(sources, solution, options);
       exports[name] = program;
       for (const path of workspace.keys()) compiled.add(path);
       canRun ||= isWanted;
     } catch (error) {
-      const own = refusalOf(error, sources.files, (typeof solution === 'string' ? whole : solution).packages);
+      const own = refusalOf(error, sources.files, (isText(solution) ? whole : solution).packages);
       if (isWanted && isAbsent === true) absence ??= own;
       else if (isWanted) refusal ??= own;
     }
   }
   // The part that compiles may deserve its points, so this goes to review.
   if (refusal !== undefined && canRun) {
-    const message = `${refusal.message}\nAnother part of this lab compiles. Run it with lockstep test --part.`;
+    const message = joinTexts(
+      [refusal.message, 'Another part of this lab compiles. Run it with lockstep test --part.'],
+      '\n',
+    );
     return { ok: false, code: 'refused-file', message };
   }
   const own = ownFilesOf(sources, whole, options.year);
@@ -161,18 +165,19 @@ function bundleOf(
 function refusalOf(error: unknown, files: Files, packages: readonly string[]): Refusal {
   const excluded = error instanceof Error ? excludedFile(error.message, files) : undefined;
   if (excluded !== undefined) return { ok: false, code: 'refused-file', message: forOtherSystems(excluded) };
-  if (error instanceof CompilerStopped) return { ok: false, code: 'build-crashed', message: error.message };
+  if (error instanceof CompilerStopped) return { ok: false, code: 'build-crashed', message: error.text };
   if (!(error instanceof UnbuildableError)) throw error;
   if (error instanceof UnsupportedFeatureError)
-    return { ok: false, code: 'refused-file', message: error.message };
+    return { ok: false, code: 'refused-file', message: error.text };
   const doubt = reasonToDoubtErrors(error.message, files);
   const draft = describeDraft(files, packages);
   if (draft !== undefined && (doubt !== undefined || error instanceof IncompleteSubmissionError))
     return { ok: false, code: 'refused-file', message: draft };
-  if (doubt !== undefined) return { ok: false, code: 'refused-file', message: `${error.message}\n${doubt}` };
+  if (doubt !== undefined)
+    return { ok: false, code: 'refused-file', message: joinTexts([error.text, doubt], '\n') };
   return {
     ok: false,
     code: error instanceof IncompleteSubmissionError ? 'refused-import' : 'syntax',
-    message: error.message,
+    message: error.text,
   };
 }

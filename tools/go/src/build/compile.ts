@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { MessageError, msg } from '@lockstep/sentences';
 import { writeWhole } from '@lockstep/files';
 import {
   cacheFolderHere,
@@ -39,7 +39,7 @@ const CONTROL = new Map([
 ]);
 
 /** The compiler works, but failed on a solution without blaming a line of it. */
-export class CompilerStopped extends Error {}
+export class CompilerStopped extends MessageError {}
 
 /** The first build compiles Go's standard library. Other builds wait for it instead of repeating that work. */
 let previous: Promise<unknown> = Promise.resolve();

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { UnsupportedFeatureError } from '../source/workspace.ts';
 
 /** These would let a solution reach the host, Go's runtime or other files. */
@@ -21,10 +22,11 @@ export async function withoutDirectives<T>(
     const found = path.startsWith('solution/') ? DIRECTIVE.exec(text) : null;
     if (found === null) continue;
     const place = `${path.slice('solution/'.length)}:${text.slice(0, found.index).split('\n').length}`;
-    const remedy =
-      found[1] === '//go:embed' ? 'Read the file with os.ReadFile.' : 'Write that function in plain Go.';
+    const [, directive = ''] = found;
     const refusal = new UnsupportedFeatureError(
-      `${place}: Lockstep doesn't allow ${found[1] ?? ''} in a solution. ${remedy}`,
+      directive === '//go:embed'
+        ? msg`${place}: Lockstep doesn't allow ${directive} in a solution. Read the file with os.ReadFile.`
+        : msg`${place}: Lockstep doesn't allow ${directive} in a solution. Write that function in plain Go.`,
     );
     if (!path.includes('/vendored/')) throw refusal;
     marked.set(path, `${text}\nvar _ struct{} = "lockstepDirective${refusals.length}"\n`);

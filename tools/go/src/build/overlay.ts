@@ -2,6 +2,7 @@
  * A WASI call can't block, and every program has the same process id. A lab whose programs share files needs both to
  * change. So `go build -overlay` replaces three files of the installed standard library with edited copies.
  */
+import { msg } from '@lockstep/sentences';
 import { MissingCompiler } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -87,7 +88,7 @@ export function overlaid(
     for (const [pattern, replace] of patches) {
       if (!pattern.test(text))
         throw new MissingCompiler(
-          `Lockstep can't ${purpose} with ${go.version}, because its ${path} has changed.`,
+          msg`Lockstep can't ${purpose} with ${go.version}, because its ${path} has changed.`,
         );
       text = text.replace(pattern, replace);
     }

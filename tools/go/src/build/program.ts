@@ -61,7 +61,7 @@ async function compileWithHooks(workspace: ReadonlyMap<string, string>, go: Tool
     if (!(error instanceof UnbuildableError)) throw error;
     // Without the hooks, Go's messages have the right columns. But a run without them would miss bugs.
     await compile(workspace, go);
-    throw new CompilerStopped(msg`Lockstep couldn't add its hooks to the code: ${error.message}`);
+    throw new CompilerStopped(msg`Lockstep couldn't add its hooks to the code: ${error.text}`);
   });
   return withMarkCalls(wasm, sites);
 }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { MissingCompiler } from '@lockstep/test-harness/runner';
 import { spawnSync } from 'node:child_process';
 import { existsSync, statSync } from 'node:fs';
@@ -42,7 +42,7 @@ export function askGo(environment: NodeJS.ProcessEnv): Toolchain {
     .split(delimiter)
     .map((folder) => join(folder, GO))
     .find((file) => isAbsolute(file) && existsSync(file) && statSync(file).isFile());
-  const missing = (cause: string): Error =>
+  const missing = (cause: Text): Error =>
     new MissingCompiler(msg`Go solutions need Go 1.${MIN_MINOR} or later (https://go.dev/dl). ${cause}`);
   if (program === undefined) throw missing('There is no "go" on the PATH.');
   // A version manager chooses by the folder in which the program starts, and Go by the one after -C.
@@ -55,12 +55,15 @@ export function askGo(environment: NodeJS.ProcessEnv): Toolchain {
   if (error === undefined && stderr.includes('not defined: -C'))
     throw missing('The "go" on the PATH is go1.19 or older.');
   if (status !== 0)
-    throw missing(msg`"go env" failed: ${error?.message ?? (stderr.trim().split('\n')[0] || status)}`);
+    throw missing(
+      msg`"go env" failed: ${error?.message ?? (stderr.trim().split('\n')[0] || String(status))}`,
+    );
   const [version = '', root = '', moduleCache = ''] = stdout.split(/\r?\n/);
   const minor = Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
-  const remedy =
-    minor < 21 ? '' : ` To let it fetch a newer one, run "go env -w GOTOOLCHAIN=go1.${MIN_MINOR}.0+auto".`;
-  if (minor < MIN_MINOR) throw missing(`The "go" on the PATH is ${version}.${remedy}`);
+  if (minor < 21) throw missing(msg`The "go" on the PATH is ${version}.`);
+  if (minor < MIN_MINOR)
+    throw missing(msg`The "go" on the PATH is ${version}. To let it fetch a newer one, run "go env -w
+        GOTOOLCHAIN=go1.${MIN_MINOR}.0+auto".`);
   if (!existsSync(join(root, 'src', 'fmt')))
     throw missing(msg`The standard library is missing from ${root}.`);
   return { version, minor, root, moduleCache };

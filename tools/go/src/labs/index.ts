@@ -2,7 +2,7 @@
  * Each lab that accepts Go is a folder here. Its `solution.ts` finds the code and joins it to our guest packages, its
  * `rules.ts` says which tests count, and the run child loads its `adapt.ts`.
  */
-import { msg } from '@lockstep/sentences';
+import { isText, msg, type Text } from '@lockstep/sentences';
 import type { ExtraPart, PartInfo } from '@lockstep/test-harness/runner';
 import type { Year } from '../years.ts';
 import type { Rules } from '../rules.ts';
@@ -21,7 +21,7 @@ import { describeParts } from './shardkv/suite/index.ts';
 /** What the parent process needs from one lab. */
 export interface GoLab {
   /** Finds the lab's code, or returns a sentence that says what is missing. */
-  readonly find: (files: Files) => Solution | string;
+  readonly find: (files: Files) => Solution | Text;
   /** Recognizes a version of MIT's lab for which we have no tests. */
   readonly isUntestable?: (files: Files) => boolean;
   /** A lab has either rules for the TypeScript lab's tests, or its own parts. */
@@ -45,12 +45,12 @@ export const LABS: ReadonlyMap<string, GoLab> = new Map([
 ]);
 
 /** Finds one lab's code, or returns a sentence that says why there is none. */
-export function solutionFor(lab: string, files: Files): Solution | string {
+export function solutionFor(lab: string, files: Files): Solution | Text {
   const find = LABS.get(lab)?.find;
   if (find === undefined)
     return msg`The ${lab} lab doesn't accept Go yet. Only mapreduce, raft, kv and shardkv do.`;
   const whole = find(files);
-  const assignment = typeof whole === 'string' ? assignmentOf(lab, files) : undefined;
+  const assignment = isText(whole) ? assignmentOf(lab, files) : undefined;
   const found = assignment === undefined ? whole : find(assignment);
-  return typeof found === 'string' ? whole : found;
+  return isText(found) ? whole : found;
 }

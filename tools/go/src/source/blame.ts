@@ -1,4 +1,5 @@
 /* A compile error earns 0 points only if `go test` would report it too. */
+import { msg, type Text } from '@lockstep/sentences';
 import { show } from '@lockstep/test-harness/load';
 import { posix } from 'node:path';
 import { isConditional } from './other-systems.ts';
@@ -21,22 +22,18 @@ const OF_SKELETON = new RegExp(
 );
 
 /** Returns the reason to doubt that these errors of the compiler are the student's fault, if there is one. */
-export function reasonToDoubtErrors(errors: string, files: Files): string | undefined {
+export function reasonToDoubtErrors(errors: string, files: Files): Text | undefined {
   if (errors.includes(': syntax error: ')) return undefined;
-  const [name, path] = findExcludedDeclaration(errors, files) ?? [];
+  const [name = '', path] = findExcludedDeclaration(errors, files) ?? [];
   if (path !== undefined && isConditional(path, files.get(path) ?? '')) return forOtherSystems(path);
   if (path !== undefined)
-    return (
-      `${name} is in ${show(path)}, but Lockstep doesn't compile that file. ` +
-      'Move it into a file of your own, in the package that uses it.'
-    );
+    return msg`${name} is in ${show(path)}, but Lockstep doesn't compile that file. Move it into a file of your own,
+        in the package that uses it.`;
   const call = OF_THE_SYSTEM.exec(errors)?.[0].replace('"', '');
   if (call !== undefined)
-    return (
-      `Lockstep compiles to WebAssembly (GOOS=wasip1), where ${call} is missing or differs from Linux's. ` +
-      'Move the functions that use it into a file that starts with "//go:build !wasip1". ' +
-      'Then write versions without it in a file such as stub_wasip1.go.'
-    );
+    return msg`Lockstep compiles to WebAssembly (GOOS=wasip1), where ${call} is missing or differs from Linux's.
+        Move the functions that use it into a file that starts with "//go:build !wasip1". Then write versions without
+        it in a file such as stub_wasip1.go.`;
   if (IN_OURS.test(errors) || OF_OURS.test(errors) || OF_NETWORK.test(errors) || namesSupplied(errors, files))
     return "The code doesn't fit Lockstep's version of the course's files. It may still compile with \"go test\".";
   const isWhole = files.keys().some((one) => posix.basename(one) === 'go.mod');
@@ -53,13 +50,14 @@ function namesSupplied(errors: string, files: Files): boolean {
 }
 
 /** Explains why the package of this file doesn't compile. Without `-e`, Go can't vendor MIT's skeleton. */
-export function forOtherSystems(path: string): string {
+export function forOtherSystems(path: string): Text {
   const folder = posix.dirname(path);
-  return (
-    `Lockstep compiles to WebAssembly (GOOS=wasip1), and ${show(folder)} has no version that works there. ` +
-    (`/${folder}`.includes('/vendor/') ? 'Run "go mod vendor -e". Then add' : 'Add') +
-    ' a file such as stub_wasip1.go to that folder, which declares the missing names.'
-  );
+  if (`/${folder}`.includes('/vendor/'))
+    return msg`Lockstep compiles to WebAssembly (GOOS=wasip1), and ${show(folder)} has no version that works there.
+        Run "go mod vendor -e". Then add a file such as stub_wasip1.go to that folder, which declares the missing
+        names.`;
+  return msg`Lockstep compiles to WebAssembly (GOOS=wasip1), and ${show(folder)} has no version that works there.
+      Add a file such as stub_wasip1.go to that folder, which declares the missing names.`;
 }
 
 /** Finds a name that the compiler misses, although a file of the right package declares it. */

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { show } from '@lockstep/test-harness/load';
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
@@ -33,7 +33,7 @@ export function digestsOf(group: string, source: string): Map<string, string> {
 }
 
 /** Returns a sentence for each of the course's files that behaves like none of the versions that we know. */
-export function describeChanges(files: Files, known = COURSE_DIGESTS): string[] {
+export function describeChanges(files: Files, known = COURSE_DIGESTS): Text[] {
   return replacedFiles(files).flatMap(([group, path, source]) => {
     const names = [...digestsOf(group, source)].flatMap(([name, digest]) =>
       known[`${group}.${name}`]?.includes(digest) === false ? [name] : [],

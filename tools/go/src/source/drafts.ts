@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { show } from '@lockstep/test-harness/load';
 import { packagesWith, type Files } from './solution.ts';
 
@@ -14,7 +14,7 @@ const DRAFTS: readonly (readonly RegExp[])[] = [
 ];
 
 /** Explains why code can't be built, if one of these packages is a draft. */
-export function describeDraft(files: Files, folders: readonly string[]): string | undefined {
+export function describeDraft(files: Files, folders: readonly string[]): Text | undefined {
   const draft = DRAFTS.flatMap((row) => packagesWith(files, ...row)).find((one) => folders.includes(one));
   return (
     draft &&

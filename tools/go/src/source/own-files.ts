@@ -1,4 +1,5 @@
 /* Chooses which of a submission's files a program can open. See also `namesInCode`. */
+import { isText } from '@lockstep/sentences';
 import { ARCHIVE_NAME, namesInCode, type Sources } from '@lockstep/test-harness/load';
 import { LANGUAGE_FILES } from '@lockstep/test-harness/runner';
 import { posix } from 'node:path';
@@ -23,7 +24,7 @@ export interface OwnFiles {
 export function ownFilesOf(sources: Sources, whole: Solution, year: Year): OwnFiles | undefined {
   const { files } = sources;
   const programs = programsOf(whole, year).flatMap(({ name, solution }) =>
-    typeof solution === 'string' ? [] : [{ name, solution }],
+    isText(solution) ? [] : [{ name, solution }],
   );
   const packages = importedFolders(
     files,

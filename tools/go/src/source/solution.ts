@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import { posix } from 'node:path';
 import type { Year, Identifiers } from '../years.ts';
 import { closingBracketOf, declarationsOf, importsOf, tokensOf } from './tokens.ts';
@@ -37,7 +38,7 @@ export interface LabProgram {
   readonly name: string;
   readonly serves: (test: string) => boolean;
   /** The code, or a sentence that says why there is none. */
-  readonly solution: Solution | string;
+  readonly solution: Solution | Text;
   /** The student has no such package, so its tests are "not implemented". */
   readonly isAbsent?: boolean;
   /** The name of an earlier program that includes this one. If that compiles, this one's export is empty. */

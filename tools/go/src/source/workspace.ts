@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { MessageError, msg, type Text } from '@lockstep/sentences';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
@@ -29,7 +29,7 @@ import { applyEdits, importsOf, tokensOf } from './tokens.ts';
  */
 
 /** A submission that can't be compiled, with the reason. */
-export class UnbuildableError extends Error {}
+export class UnbuildableError extends MessageError {}
 
 /** A submission that lacks code which the student's machine may have, or has code that we couldn't read. */
 export class IncompleteSubmissionError extends UnbuildableError {}
@@ -75,10 +75,8 @@ export function makeWorkspace(
   options: WorkspaceOptions,
 ): Map<string, string> {
   const workspace = readGuest();
-  const version = Math.min(
-    Math.max(languageVersion(files, solution.folder, options.year), 13),
-    options.minor,
-  );
+  const wanted = Math.max(languageVersion(files, solution.folder, options.year), 13);
+  const version = Math.min(wanted, options.minor);
   const folders = new Set(solution.packages);
   const resolve = (path: string, from: string): string => {
     if (options.isStandard(path)) return path;
@@ -94,9 +92,8 @@ export function makeWorkspace(
     if (ours !== undefined) return `lockstep/${ours}`;
     // Go may leave such a file out. If it doesn't, it reports the file's missing imports by itself.
     if (isConditional(from, files.get(from) ?? '')) return path;
-    throw new (path === 'C' ? UnsupportedFeatureError : IncompleteSubmissionError)(
-      describeMissing(files, from, path),
-    );
+    const why = describeMissing(files, from, path);
+    throw path === 'C' ? new UnsupportedFeatureError(why) : new IncompleteSubmissionError(why);
   };
   const isOneProcess = !(solution.hasProcesses ?? options.year.hasProcesses);
   const { testers, toPort } = options.fallbacks ?? NO_FALLBACKS;
@@ -122,11 +119,9 @@ export function makeWorkspace(
       const early = isOneProcess && isStarted ? earlyRegistrations(tokens, globals) : [];
       workspace.set(placeOf(path), applyEdits(text, [...imports, ...early]));
       const name = tokens[1]?.text ?? 'main';
-      if (borrowed.length > 0 && name !== 'main')
-        workspace.set(
-          `${placeOf(folder)}/lockstep_borrowed.go`,
-          [`package ${name}`, ...borrowed, ''].join('\n'),
-        );
+      if (borrowed.length === 0 || name === 'main') continue;
+      const source = [`package ${name}`, ...borrowed, ''].join('\n');
+      workspace.set(`${placeOf(folder)}/lockstep_borrowed.go`, source);
     }
   }
   const bench: BaseWorkspace = {
@@ -255,7 +250,7 @@ function findPackage(files: Files, path: string, from: string): string | undefin
   return undefined;
 }
 
-function describeMissing(files: Files, file: string, path: string): string {
+function describeMissing(files: Files, file: string, path: string): Text {
   if (path === 'C') return msg`${file} uses cgo, which Lockstep doesn't allow. Write that part in Go.`;
   if (manifestsOf(files).length === 0)
     return msg`${file} imports ${path}, which isn't in the folder. There is no go.mod, so copy that package into it.`;

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { LabInfo, Row, TestInfo } from '@lockstep/test-harness/runner';
 import { propertyOf } from '@lockstep/test-harness/trace';
 import type { z } from 'zod';
@@ -63,7 +63,7 @@ export function findCeiling(
 }
 
 /** Explains a ceiling to the student. */
-export function describeCeiling({ percent, test, property }: Ceiling): string {
+export function describeCeiling({ percent, test, property }: Ceiling): Text {
   if (property === DATA_RACE)
     return msg`The code has a data race in ${test}, so the lab is capped at ${percent} %.`;
   return msg`The code violated a safety property (${property}) in ${test}, so the lab is capped at ${percent} %.`;

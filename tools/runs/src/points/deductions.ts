@@ -1,7 +1,7 @@
 /* A part with a safety violation loses at least one point, or all that it has. So a test needs no points of its own. */
 import type { CourseTerms, Row, TestInfo } from '@lockstep/test-harness/runner';
 import type { z } from 'zod';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, type Text } from '@lockstep/sentences';
 import { triggersCeiling } from './ceiling.ts';
 import { roundPoints, shortPoints, sum } from './credit.ts';
 import type { deductionSchema } from './schemas.ts';
@@ -93,7 +93,7 @@ export function deduct(points: number, deductions: readonly Deduction[]): number
 }
 
 /** Explains a deduction to the student. */
-export function describeDeduction({ part, test, property, seed, atLeast }: Deduction): string {
+export function describeDeduction({ part, test, property, seed, atLeast }: Deduction): Text {
   const loss = pluralize(shortPoints(atLeast), 'point');
   return seed === undefined
     ? msg`Part ${part} loses at least ${loss}, because a run of ${test} violated safety (${property}).`

@@ -1,5 +1,9 @@
+import type { Text } from '@lockstep/sentences';
 import { phraseSchema } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
+
+/** A file has a text's English, and the program can still translate it. */
+const textSchema: z.ZodType<Text> = z.string();
 
 /** The format of a cap on a lab's points. */
 export const ceilingSchema = z
@@ -35,7 +39,7 @@ export const raceCheckSchema = z
         }),
       )
       .describe('One race for each variable.'),
-    problem: z.string().exactOptional().describe("Why the code couldn't be checked."),
+    problem: textSchema.exactOptional().describe("Why the code couldn't be checked."),
   })
   .describe('For a submission in Go: the check for data races. They cost points only with `raceCeiling`.');
 

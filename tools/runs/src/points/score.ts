@@ -1,6 +1,6 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { RunDefect, TestInfo } from '@lockstep/test-harness/runner';
-import type { Phrase } from '@lockstep/test-harness/trace';
+import { cutPhrase, type Phrase, type Sentence } from '@lockstep/test-harness/trace';
 import { triggersCeiling } from './ceiling.ts';
 import { creditFor, wilson95, type Credit, type Interval } from './credit.ts';
 import { failedAspect, type Costs } from './shares.ts';
@@ -55,7 +55,7 @@ export interface TestScore {
   readonly interval: Interval;
   readonly failure?: ScoredFailure;
   /** Tells the teacher what is unusual about this score. */
-  readonly note?: string;
+  readonly note?: Text;
 }
 
 /** A test's runs and the settings needed to score them. */
@@ -182,7 +182,7 @@ export function scoreBroken(
         failure: (capping && failedJudgement(capping).failure) ?? {
           kind: 'crash',
           property: 'the test comes to its end',
-          message: msg`the test threw an error on this code, but not on the reference: ${what}`,
+          ...withMessage(msg`the test threw an error on this code, but not on the reference: ${what}`),
         },
       };
   return done(evidence, judgement, Math.max(evidence.asked, evidence.runs.length + thrown)).score;
@@ -240,13 +240,18 @@ function judgeMissing(
     failure: {
       kind: 'not-reached',
       property: own.name,
-      message:
+      ...withMessage(
         mine === 0
           ? msg`never reached "${own.name}" in ${total} runs; the reference reaches it in ${theirs} of them`
           : msg`reached "${own.name}" in only ${mine} of ${total} runs; the reference reaches it in ${theirs}
               of them`,
+      ),
     },
   };
+}
+
+function withMessage(sentence: Sentence): Pick<ScoredFailure, 'message' | 'phrase'> {
+  return { message: String(sentence), phrase: cutPhrase(sentence) };
 }
 
 function failedJudgement({ seed, verdict, notRun }: ScoredRun): Judgement {

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { LabInfo, TestInfo } from '@lockstep/test-harness/runner';
 import { creditFor, type Credit } from './credit.ts';
 import { isVoid, type ScoredRun } from './situations.ts';
@@ -52,7 +52,7 @@ export interface UndividedScore {
 /** The partial points of a failed general test, with an explanation. */
 export interface DividedScore {
   readonly points: number;
-  readonly note: string;
+  readonly note: Text;
 }
 
 /**
@@ -114,7 +114,7 @@ function divide(
   return { points: test.points * share, note: noteOn(earned, [...new Set(chargers)]) };
 }
 
-function noteOn(earned: Readonly<Record<Aspect, number>>, chargers: readonly string[]): string {
+function noteOn(earned: Readonly<Record<Aspect, number>>, chargers: readonly string[]): Text {
   if (earned.safety < 1) return 'Runs that failed only on progress or cost keep part of their points.';
   if (earned.progress < 1) return 'No run violated safety, so the test keeps its points for safety.';
   if (earned.cost < 1)

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import type { Row, TestInfo } from '@lockstep/test-harness/runner';
 
 /** The parts of a run that are needed for scoring. */
@@ -47,7 +47,7 @@ export function isVoid(test: Situations, run: ScoredRun): boolean {
 }
 
 /** Explains why a test passes although its runs didn't reach these situations. */
-export function avoidedNote(names: readonly string[]): string {
+export function avoidedNote(names: readonly string[]): Text {
   return msg`Some runs never reached "${names.join('", "')}". A correct design can avoid that, so it costs no points.`;
 }
 

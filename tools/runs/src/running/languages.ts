@@ -1,3 +1,4 @@
+import { msg, type Text } from '@lockstep/sentences';
 import type { Sources } from '@lockstep/test-harness/load';
 import {
   isOtherEntry,
@@ -174,15 +175,15 @@ export function usefulAdvice(advice: readonly Advice[] = []): Advice[] {
 /** Formats one line of a list of advice. */
 export function describeAdvice(
   { test, property, seed, sentence }: Advice,
-  say: (text: string) => string,
+  say: (text: Text) => string,
 ): string {
-  return `${seed === undefined ? `${test}: ` : say(`${test}, seed ${seed}: `)}${say(sentence ?? property)}`;
+  return `${seed === undefined ? `${test}: ` : say(msg`${test}, seed ${seed}: `)}${say(sentence ?? property)}`;
 }
 
 /** Returns a sentence for each reason why tests were skipped. */
-export function describeSkipped(skipped: NonNullable<LabInfo['skipped']>): string[] {
-  return [...Map.groupBy(skipped, ({ reason }) => reason)].map(([reason, tests]) => {
+export function describeSkipped(skipped: NonNullable<LabInfo['skipped']>): Text[] {
+  return [...Map.groupBy(skipped, ({ reason }) => String(reason))].map(([english, tests]) => {
     const ids = tests.map(({ id }) => id);
-    return `Skipped ${ids.join(', ')}. ${reason}`;
+    return msg`Skipped ${ids.join(', ')}. ${tests[0]?.reason ?? english}`;
   });
 }

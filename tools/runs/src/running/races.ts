@@ -3,11 +3,11 @@
  * it can't change a verdict. A race on a map usually crashes the first build by itself; see
  * tools/go/guest/bridge/maps.go. If only this check finds one, `test` fails and the grader holds the grade.
  */
-import { messageOf } from '@lockstep/files';
+
 import type { Bundle, Row } from '@lockstep/test-harness/runner';
 import { withPhrase, type Sentence } from '@lockstep/test-harness/trace';
 import type { z } from 'zod';
-import { msg, pluralize } from '@lockstep/sentences';
+import { msg, pluralize, textOfError, type Text } from '@lockstep/sentences';
 import { DATA_RACE } from '../points/ceiling.ts';
 import type { raceCheckSchema } from '../points/schemas.ts';
 import type { Engine } from './engine.ts';
@@ -90,15 +90,19 @@ export async function checkRaces(
   options: RunManyOptions,
 ): Promise<RaceCheck> {
   if (runs.length === 0) return raceCheckOf([]);
-  const bundle = await build().catch(messageOf);
-  if (typeof bundle === 'string') return raceCheckOf([], bundle);
+  let bundle: Bundle;
+  try {
+    bundle = await build();
+  } catch (error) {
+    return raceCheckOf([], textOfError(error));
+  }
   const requests = runs.map(({ test, seed }) => ({ test, seed }));
   const { rows, internalError } = await runMany(engine, jobBase({ ...loaded, bundle }), requests, options);
   return raceCheckOf(rows, internalError);
 }
 
 /** Lists one race for each variable in the runs of the second build, from the shortest run that has it. */
-export function raceCheckOf(rows: readonly Row[], error?: string): RaceCheck {
+export function raceCheckOf(rows: readonly Row[], error?: Text): RaceCheck {
   const ordered = rows.toSorted(
     (a, b) => a.counters.events - b.counters.events || (a.test + a.seed < b.test + b.seed ? -1 : 1),
   );
@@ -118,9 +122,20 @@ export function raceCheckOf(rows: readonly Row[], error?: string): RaceCheck {
     ({ verdict, counters }) =>
       verdict.status === 'pass' || verdict.property === DATA_RACE || counters.messages > 0,
   );
-  const [failed] = rows.flatMap(({ verdict }) => (verdict.status === 'fail' ? verdict.message : []));
-  const problem = checked.length === 0 ? (error ?? failed)?.split('\n')[0] : undefined;
-  return { runs: checked.length, races: [...races.values()], ...(problem === undefined ? {} : { problem }) };
+  const [failed] = rows.flatMap(({ verdict }) =>
+    verdict.status === 'fail' ? withPhrase(verdict.message, verdict.phrase) : [],
+  );
+  const problem = checked.length === 0 ? (error ?? failed) : undefined;
+  return {
+    runs: checked.length,
+    races: [...races.values()],
+    ...(problem === undefined ? {} : { problem: firstLineOf(problem) }),
+  };
+}
+
+function firstLineOf(text: Text): Text {
+  const [first = '', ...rest] = String(text).split('\n');
+  return rest.length === 0 ? text : first;
 }
 
 /** Returns the line of a race's access, without its callers. */
@@ -145,7 +160,7 @@ export function missedMapRace(
 }
 
 /** Says whether races were checked, and how many were found. */
-export function describeRaceCheck({ runs, races, problem }: RaceCheck): string {
+export function describeRaceCheck({ runs, races, problem }: RaceCheck): Text {
   if (problem !== undefined) return msg`Data races couldn't be checked: ${problem}`;
   if (runs === 0) return "Data races weren't checked.";
   return races.length === 0
@@ -156,7 +171,7 @@ export function describeRaceCheck({ runs, races, problem }: RaceCheck): string {
 /** Describes a race for a grader's report, with a command that replays it, or looks for it if its seed is hidden. */
 export function describeRace(
   { message, phrase, test, seed }: RaceCheck['races'][number],
-  say: (text: string | Sentence) => string,
+  say: (text: Text) => string,
 ): string {
   const text = say(withPhrase(message, phrase));
   const command =

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { ARCHIVE_NAME, show } from '@lockstep/test-harness/load';
 import type { Sources } from '@lockstep/test-harness/load';
 import type { LabInfo } from '@lockstep/test-harness/runner';
@@ -19,7 +19,9 @@ export interface LocatedEntry {
   /** The entry file's actual path, if it differs in letter case. */
   readonly spelled?: string;
   /** A sentence that explains why there are no sources. */
-  readonly missing?: string;
+  readonly missing?: Text;
+  /** The files that `missing` names. */
+  readonly named?: readonly string[];
 }
 
 /** The course's own folders in a clone: starters, references and examples. */
@@ -62,8 +64,9 @@ function locate(lab: LabInfo, sources: Sources): LocatedEntry {
   if (names.length === 0 && archive !== undefined)
     return {
       missing: msg`There is no code, only another archive, ${show(archive)}. Hand in its contents instead.`,
+      named: [archive],
     };
-  return { missing: describeMissing(entry, names, folder === undefined ? [] : [folder, ...others]) };
+  return describeMissing(entry, names, folder === undefined ? [] : [folder, ...others]);
 }
 
 /** Files that come with a repository or an editor. They don't show that the student did any work. */
@@ -76,7 +79,7 @@ const BOILERPLATE =
  *
  * @param labs all labs. If the submission has work for another lab, most of its files belong to that lab.
  */
-export function misplacedWork(lab: LabInfo, sources: Sources, labs: readonly LabInfo[]): string | undefined {
+export function misplacedWork(lab: LabInfo, sources: Sources, labs: readonly LabInfo[]): Text | undefined {
   const code = [...sources.files.keys(), ...sources.unread.keys()];
   const others = labs.filter((other) => locateEntry(other, sources).sources !== undefined);
   const isOfLab = (path: string, { id }: LabInfo): boolean =>
@@ -90,8 +93,8 @@ export function misplacedWork(lab: LabInfo, sources: Sources, labs: readonly Lab
   };
   const candidates = [...code, ...(sources.ignored ?? [])].filter(isCandidate);
   if (candidates.length === 0) return undefined;
-  const { missing = '' } = locateEntry(lab, sources);
-  if (candidates.some((path) => missing.includes(show(path)))) return missing;
+  const { missing, named = [] } = locateEntry(lab, sources);
+  if (candidates.some((path) => named.includes(path))) return missing;
   const names = candidates.slice(0, 3).map((path) => show(path));
   return msg`There is no ${lab.entry}, but the submission has ${names.join(', ')}.`;
 }
@@ -107,13 +110,19 @@ function within(sources: Sources, folder: string): Sources {
 }
 
 /** Explains that the entry file is missing or ambiguous. */
-function describeMissing(entry: string, names: readonly string[], places: readonly string[]): string {
-  if (names.length === 0) return msg`There is no ${entry} or any other TypeScript file.`;
+function describeMissing(entry: string, names: readonly string[], places: readonly string[]): LocatedEntry {
+  const [first] = names;
+  if (first === undefined) return { missing: msg`There is no ${entry} or any other TypeScript file.` };
   if (places.length > 1) {
-    const shown = places.slice(0, 3).map((place) => show(`${place}/${entry}`));
-    return msg`There is more than one ${entry}: ${shown.join(', ')}. Delete all but the right one.`;
+    const named = places.slice(0, 3).map((place) => `${place}/${entry}`);
+    const shown = named.map((path) => show(path)).join(', ');
+    return { missing: msg`There is more than one ${entry}: ${shown}. Delete all but the right one.`, named };
   }
-  return `There is no ${entry}; there is ${names.length === 1 ? 'only ' : ''}${show(names[0] ?? '')}.`;
+  const missing =
+    names.length === 1
+      ? msg`There is no ${entry}; there is only ${show(first)}.`
+      : msg`There is no ${entry}; there is ${show(first)}.`;
+  return { missing, named: [first] };
 }
 
 /** Files that probably contain a student's work, but in a format that we can't read. */

@@ -94,7 +94,7 @@ export async function recordLesson(
     const lab = all.find((one) => one.id === name);
     if (lab === undefined) throw new Error(`The lesson "${lesson.title}" needs the lab ${name}.`);
     const built = await buildReference(lab, bug && join(lab.folder, 'bugs', `${bug}.json`));
-    if (!built.ok) throw new Error(built.message);
+    if (!built.ok) throw new Error(String(built.message));
     return toNodeModule(built.bundle);
   };
   const { folder, layers } = all.find((one) => one.id === id) ?? { ...COURSE, layers: ['raft'] };

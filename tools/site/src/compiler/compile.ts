@@ -1,3 +1,4 @@
+import type { Text } from '@lockstep/sentences';
 import { originalPositionFor, TraceMap } from '@jridgewell/trace-mapping';
 import { hasOldDecorators, resolveImport, TIMERS, TIMERS_IN_TEST } from '@lockstep/runner/browser';
 import { instrumentLines, instrumentSteps, type LineAt } from '@lockstep/runner/instrument';
@@ -96,8 +97,8 @@ function compileModule(
   library?: string,
 ): Module {
   const text = (sources.get(path) ?? '').replace(/^#![^\r\n]*/, '');
-  const refuse = (position: number, why: string): never => {
-    throw new CompileError(`${path}:${text.slice(0, position).split('\n').length}: ${why}.`);
+  const refuse = (position: number, why: Text): never => {
+    throw new CompileError(`${path}:${text.slice(0, position).split('\n').length}: ${String(why)}.`);
   };
   const imports: Record<string, string> = {};
   const names = {

@@ -1,6 +1,5 @@
 import type { RunView } from '@lockstep/viewer/run-view';
 import type { VNode } from 'preact';
-import { messageOf } from '../channel.ts';
 import type { SharedRun } from '../shared-run.ts';
 import { loadFormats } from './assets.ts';
 import { useLoaded } from './context.ts';
@@ -64,11 +63,6 @@ async function read(source: string | File): Promise<SharedRun | RunView> {
   if (typeof source !== 'string' && source.size > mib << 20)
     throw new Error(say('{1} is larger than {2} MiB, the limit for a run.', name, mib));
   const text = typeof source === 'string' ? source : await source.text();
-  try {
-    return (
-      (typeof source === 'string' ? parseLink(text) : parseSharedRun(text)) ?? viewOfFile(parseFailure(text))
-    );
-  } catch (error) {
-    throw new Error(`${name} ${messageOf(error)}.`, { cause: error });
-  }
+  const shared = typeof source === 'string' ? parseLink(text, name) : parseSharedRun(text, name);
+  return shared ?? viewOfFile(parseFailure(text, name));
 }

@@ -51,14 +51,9 @@ export function serveLab(own: Lab, ...further: readonly Part<unknown>[]): void {
     let unusable: string | undefined;
     const outcomeOf = (row: RunResult): Outcome => {
       if (unusable !== undefined) throw new Error(unusable);
-      return script === undefined
-        ? describe(lab, row, loaded?.implementation.name ?? '')
-        : {
-            verdict: row.verdict,
-            traceHash: row.traceHash,
-            unreached: [],
-            take: playgroundRunOf(row, script),
-          };
+      if (script === undefined) return describe(lab, row, loaded?.implementation.name ?? '');
+      const { verdict, traceHash } = row;
+      return { verdict, traceHash, unreached: [], take: playgroundRunOf(row, script) };
     };
     const watchdog = new Watchdog(
       (row) => answerNow({ ...outcomeOf(row), isFatal: true }),
@@ -147,7 +142,7 @@ function describe(lab: Lab, row: RunResult, name: string): Outcome {
   return {
     verdict,
     ...(verdict.status === 'fail' && {
-      headline: headline(verdict),
+      headline: String(headline(verdict)),
       events: row.counters.events,
       failure: localizedFailure(verdict, row.seed),
     }),

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
+import { englishOutcome } from '../../english-outcome.ts';
 import { languageDeclarations, moduleDeclarations, MODULES, REPO_ROOT } from '../../../src/index.ts';
 import { build, folderOf } from '../../run/echo.ts';
 
@@ -55,7 +56,9 @@ describe.each(NODES)("each export of Node's %s", (name, { entry, lacks = {} }) =
 it('an export that is left out is refused by name, with the reason', async () => {
   for (const [name, { lacks = {} }] of NODES)
     for (const [key, reason] of Object.entries(lacks))
-      expect(await build(`import { ${key} } from '${name}'; export default ${key};`)).toMatchObject({
+      expect(
+        englishOutcome(await build(`import { ${key} } from '${name}'; export default ${key};`)),
+      ).toMatchObject({
         code: 'refused-import',
         message: `echo.ts:1: imports "${key}", which ${name} doesn't have here. ${reason}.`,
       });

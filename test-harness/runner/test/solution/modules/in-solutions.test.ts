@@ -194,7 +194,7 @@ describe('a bundle', () => {
 describe('any other import', () => {
   const refusalOf = async (name: string): Promise<string> => {
     const outcome = await build(`import { other } from '${name}'; export default other;`);
-    return outcome.ok ? '' : outcome.message;
+    return outcome.ok ? '' : String(outcome.message);
   };
 
   it('is refused with the list of what may be imported', async () => {

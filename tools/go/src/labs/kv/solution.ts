@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { isText, msg, type Text } from '@lockstep/sentences';
 import { posix } from 'node:path';
 import { with2024 } from '../../years.ts';
 import { packagesWith, type Files, type Solution } from '../../source/solution.ts';
@@ -14,19 +14,21 @@ const NO_SINGLE = 'There is no package kvsrv with a function StartKVServer.';
 const NO_RSM = 'There is no package rsm with MakeRSM, RSM, StateMachine and Op.';
 
 /** Finds `kvsrv` for part A, `rsm` for part R, and `kvraft` for the others. Returns a sentence if none is usable. */
-export function findStores(files: Files): Solution | string {
+export function findStores(files: Files): Solution | Text {
   const raft = findRaft(files, 'kv');
-  const store = typeof raft === 'string' ? raft : findStore(files, raft);
-  const imported = importedFolders(files, typeof store === 'string' ? [] : [store.folder]);
-  const rsm = typeof raft === 'string' ? undefined : findRsm(files, raft, imported);
+  const store = isText(raft) ? raft : findStore(files, raft);
+  const imported = importedFolders(files, isText(store) ? [] : [store.folder]);
+  const rsm = isText(raft) ? undefined : findRsm(files, raft, imported);
   // One program for both saves a compilation.
-  const both =
-    typeof store === 'object' && rsm && imported.has(rsm.folder) ? withCounter(store, rsm) : undefined;
-  const kinds = typeof store === 'string' ? [true, false] : [store.buildable.some((one) => one.hasVersions)];
+  const both = !isText(store) && rsm && imported.has(rsm.folder) ? withCounter(store, rsm) : undefined;
+  const kinds = isText(store) ? [true, false] : [store.buildable.some((one) => one.hasVersions)];
   const [single] = kinds.flatMap((hasVersions) => findSingle(files, hasVersions) ?? []);
-  const main = typeof store === 'string' ? (single ?? rsm ?? store) : store;
-  if (typeof main === 'string') return main;
-  const [possible, likely] = [with2024(main.years), typeof single === 'object' ? single.years : []];
+  const main = isText(store) ? (single ?? rsm ?? store) : store;
+  if (isText(main)) return main;
+  const [possible, likely] = [
+    with2024(main.years),
+    single === undefined || isText(single) ? [] : single.years,
+  ];
   const replicated = {
     name: 'program',
     serves: (test: string) => !isSingle(test) && !isOfRsm(test),
@@ -59,7 +61,7 @@ function storeFolders(files: Files): string[] {
 }
 
 /** Finds the `kvraft`. Returns a sentence if there is none, or more than one. */
-function findStore(files: Files, raft: Solution): Solution | string {
+function findStore(files: Files, raft: Solution): Solution | Text {
   const folders = storeFolders(files);
   const usual = posix.join(posix.dirname(raft.folder), `kv${posix.basename(raft.folder)}`);
   const [folder, ...others] = folders.includes(usual) ? [usual] : folders;

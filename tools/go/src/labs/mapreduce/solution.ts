@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { isText, msg, type Text } from '@lockstep/sentences';
 import { posix } from 'node:path';
 import { YEARS, type Year } from '../../years.ts';
 import {
@@ -24,7 +24,7 @@ export function isEarlierMapReduce(files: Files): boolean {
 }
 
 /** Finds the package `mr`. Returns a sentence if there is none, or more than one. */
-export function findMapReduce(files: Files): Solution | string {
+export function findMapReduce(files: Files): Solution | Text {
   const folders = packagesWith(files, /^package mr\b/m, MAKE);
   const [folder, ...others] = usualFolders(folders, /^(?:mr|\.)$/);
   if (isEarlierMapReduce(files))
@@ -68,7 +68,7 @@ function likeliestFirst(years: readonly Year[], files: Files, folder: string, ow
   const socket = /\d+-mr-/.exec(own)?.[0] ?? '';
   const evidence = (year: Year): number =>
     4 * Number(year.mapReduce?.course.test(socket)) +
-    2 * Number(typeof raft !== 'string' && raft.years[0] === year) +
+    2 * Number(!isText(raft) && raft.years[0] === year) +
     Number(languageVersion(files, folder, year) === year.goMinor);
   return years.toSorted((a, b) => evidence(b) - evidence(a));
 }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { posix } from 'node:path';
 import { YEARS, type Year } from '../../years.ts';
 import { addedMethods } from '../../source/persister.ts';
@@ -22,7 +22,7 @@ const STORES = { raft: [], kv: ['kvraft', 'raftkv', 'rsm'], shardkv: ['shard(?:k
 const IN_NEW_FOLDER = /(?:^|\/)(?:raft|kvraft|kvsrv|shardkv)1\//;
 
 /** Finds the Raft. Returns a sentence if there is none, more than one, or one with an unknown interface. */
-export function findRaft(files: Files, lab: keyof typeof STORES = 'raft'): Solution | string {
+export function findRaft(files: Files, lab: keyof typeof STORES = 'raft'): Solution | Text {
   const [folder, ...others] = raftsFor(files, lab);
   if (folder === undefined) return 'There are Go files, but no package raft with a function Make.';
   if (others.length > 0)

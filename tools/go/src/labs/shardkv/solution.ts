@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { isText, msg, type Text } from '@lockstep/sentences';
 import { with2024 } from '../../years.ts';
 import { describeDraft } from '../../source/drafts.ts';
 import { packagesWith, usualFolders } from '../../source/solution.ts';
@@ -25,9 +25,9 @@ const NO_GROUPS = 'There is a Raft in Go, but no package shardkv with a function
 const RAFT_OF_SERVER = 'package shardkv\nfunc LockstepRaft(server *ShardKV) interface{} { return server.rf }';
 
 /** Finds the sharded store and what it builds on. Returns a sentence if a package is missing or ambiguous. */
-export function findShards(files: Files): Solution | string {
+export function findShards(files: Files): Solution | Text {
   const raft = findRaft(files, 'shardkv');
-  if (typeof raft === 'string') return raft;
+  if (isText(raft)) return raft;
   const hasVersions = raft.buildable.some((year) => year.hasVersions);
   const folders: Record<string, string> = {};
   for (const [role, [name, declares, usual]] of Object.entries(hasVersions ? FROM_2025 : UP_TO_2024)) {

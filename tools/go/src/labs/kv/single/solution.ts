@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { posix } from 'node:path';
 import { YEARS } from '../../../years.ts';
 import { ownTexts, packagesWith, usualFolders, type Files, type Solution } from '../../../source/solution.ts';
@@ -8,7 +8,7 @@ import { addTester, useOwnTypes } from '../tester.ts';
  * Finds the `kvsrv` with or without versions, and its lock. A repository may have both kinds. Returns a sentence if
  * there are several of one kind.
  */
-export function findSingle(files: Files, hasVersions: boolean): Solution | string | undefined {
+export function findSingle(files: Files, hasVersions: boolean): Solution | Text | undefined {
   const start = hasVersions ? /^func StartKVServer\(\s*[^\s)]/m : /^func StartKVServer\(\s*\)/m;
   const folders = packagesWith(files, /^package kvsrv\b/m, start);
   const [folder, ...others] = usualFolders(folders, /^kvsrv1?$/);
