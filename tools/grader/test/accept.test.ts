@@ -18,6 +18,7 @@ import {
   useNewClass,
 } from './held-class.ts';
 import { makeToyGrading, rowOf, TOY } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 useNewClass();
 
@@ -67,7 +68,7 @@ describe('accept', () => {
     set({ labs: { toy: { accept }, next: {} } });
     expect(rowOf(await grade(), 'ann').status).toBe('graded');
     const { doubts } = await makeToyGrading([TOY], { ...settings, accept });
-    expect(doubts).toContainEqual(expect.stringContaining('Move it under "labs: toy"'));
+    expect(inEnglish(doubts)).toContainEqual(expect.stringContaining('Move it under "labs: toy"'));
   });
 
   test('needs one line for a reason that the whole class shares', async () => {

@@ -15,6 +15,7 @@ import {
   type How,
   type ToyGrade,
 } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 const [ONE, TWO, NEW, HIDDEN] = ['toy/A/one', 'toy/A/two', 'toy/A/new', 'toy/A/hidden'];
 const RULES = { version: '0.1.0', deductions: true, unfairSeeds: 'replaced' } as const;
@@ -81,7 +82,7 @@ describe('a newer test', () => {
     async (config) => {
       const { plans, notes } = await plan(CHANGED, catalogue, config);
       expect(pointsIn(plans[0]?.lab.parts)).toEqual(catalogue.tests);
-      expect(notes).toEqual([expect.stringContaining(`don't count for this class: ${NEW}.`)]);
+      expect(inEnglish(notes)).toEqual([expect.stringContaining(`don't count for this class: ${NEW}.`)]);
     },
   );
 
@@ -94,7 +95,7 @@ describe('a newer test', () => {
 
   test('is named, and so are changed points, if the teacher has edited the lab since', async () => {
     const { notes } = await plan(CHANGED, { ...catalogue, version: lockstepVersion() });
-    expect(notes).toContainEqual(
+    expect(inEnglish(notes)).toContainEqual(
       expect.stringContaining(`keeps the former points of these tests: ${TWO}, ${ONE}.`),
     );
   });

@@ -10,6 +10,7 @@ import {
   type GradingConfig,
 } from '../src/index.ts';
 import { makeLab, makeTest, rowOf, ToyClass, type How, type Script, type ToyGrade } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 const LAB = {
   ...makeLab([makeTest('toy/A/most', 95), makeTest('toy/A/rare', 5)]),
@@ -45,7 +46,7 @@ test('a safety violation in any seed caps the lab, and other failures do not', a
     before: 95,
   });
   expect(rowOf(capped, 'dan').labs[0]?.ceiling).toBeUndefined();
-  expect(comparePoints(plain.results, capped.results)[0]?.causes).toEqual([
+  expect(inEnglish(comparePoints(plain.results, capped.results)[0]?.causes)).toEqual([
     'toy is capped at 60 % for a safety violation',
   ]);
 });

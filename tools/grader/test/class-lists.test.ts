@@ -8,6 +8,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { readOverrides } from '../src/read/lists/overrides.ts';
 import { readRoster, type ReadRoster } from '../src/read/lists/roster.ts';
 import { readTable } from '../src/formats/tables.ts';
+import { inEnglish } from './in-english.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-lists-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -199,7 +200,7 @@ describe('a roster', () => {
       `Student,Test,99,${'ab'.repeat(20)},A,`,
     ].join('\n');
     expect(roster(gradebook).roster).toMatchObject([{ id: '11', name: 'Jane Doe' }]);
-    expect(roster(gradebook).notes).toEqual([
+    expect(inEnglish(roster(gradebook).notes)).toEqual([
       expect.stringContaining('skipped as non-students: Test Student.'),
     ]);
   });

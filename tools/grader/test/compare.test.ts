@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { comparePoints, groupChanges, type Results, type SubmissionResult } from '../src/index.ts';
+import { inEnglish } from './in-english.ts';
 
 const interval = { low: 0, high: 1 };
 const header = {
@@ -46,7 +47,7 @@ describe('two gradings of a class', () => {
     const late = { days: 1, charged: 1, factor: 0.9, before: 10 };
     const before = results(row('ann', 2), row('bob', 1), row('eve', 2), row('gone', 1));
     const after = results(row('ann', 2), row('bob', 2), row('eve', 2, { points: 9, late }), row('new', 2));
-    expect(comparePoints(before, after)).toEqual([
+    expect(inEnglish(comparePoints(before, after))).toEqual([
       {
         name: 'bob',
         before: 5,
@@ -65,10 +66,10 @@ describe('two gradings of a class', () => {
     if (lab === undefined) throw new Error('no lab');
     const labs = [{ ...lab, points: 8, override: { earned: 5, reason: 'shown in person' } }];
     const [before, after] = [results(row('ann', 1)), results(row('ann', 1, { points: 8, labs }))];
-    expect(comparePoints(before, after)).toEqual([
+    expect(inEnglish(comparePoints(before, after))).toEqual([
       { name: 'ann', before: 5, after: 8, causes: ['toy: 5 → 8, by hand: shown in person'] },
     ]);
-    expect(comparePoints(after, before)).toEqual([
+    expect(inEnglish(comparePoints(after, before))).toEqual([
       { name: 'ann', before: 8, after: 5, causes: ['toy: 8 → 5, no longer overridden'] },
     ]);
   });
@@ -80,9 +81,9 @@ describe('two gradings of a class', () => {
       ...lab,
       tests: lab.tests.map((one) => ({ ...one, ...rescored })),
     }));
-    expect(comparePoints(results(before), results({ ...before, points: 10, labs }))[0]?.causes).toEqual([
-      'toy/A/one: 5 → 10. This bound was already charged.',
-    ]);
+    expect(
+      inEnglish(comparePoints(results(before), results({ ...before, points: 10, labs }))[0]?.causes),
+    ).toEqual(['toy/A/one: 5 → 10. This bound was already charged.']);
   });
 
   test('are equal if only the last decimals of a sum differ', () => {
@@ -102,8 +103,8 @@ describe('two gradings of a class', () => {
     const before = results(...names.map((name) => row(name, 1)));
     const after = results(...names.map((name, i) => withNew(row(name, i === 7 ? 2 : 1))));
     const { common, single } = groupChanges(comparePoints(before, after));
-    expect(common).toMatchObject([{ cause: 'toy/H/new is new: 5 of 5', names: { length: 600 } }]);
-    expect(single).toMatchObject([
+    expect(inEnglish(common)).toMatchObject([{ cause: 'toy/H/new is new: 5 of 5', names: { length: 600 } }]);
+    expect(inEnglish(single)).toMatchObject([
       { name: 's7', before: 5, after: 15, causes: [expect.stringMatching(/^toy.A.one/)] },
     ]);
     const others = results(...after.submissions.filter(({ name }) => name !== 's7'));
@@ -121,6 +122,6 @@ describe('two gradings of a class', () => {
     const before = row('ann', 2);
     const labs = before.labs.map((lab) => ({ ...lab, tests: [...lab.tests, ...added] }));
     const [change] = comparePoints(results(before), results({ ...before, points: 9, labs }));
-    expect(change?.causes).toEqual(["toy/A/fail is new, and didn't pass"]);
+    expect(inEnglish(change?.causes)).toEqual(["toy/A/fail is new, and didn't pass"]);
   });
 });

@@ -2,6 +2,7 @@ import { firstViolation, graderSeed } from '@lockstep/runs';
 import { expect, test } from 'vitest';
 import { comparePoints, exportResults, renderReport, type GradingConfig } from '../src/index.ts';
 import { makeLab, makeTest, rowOf, ToyClass, type How, type Script } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 const TESTS = [makeTest('toy/A/big', 9.75), makeTest('toy/A/small', 0.25), makeTest('toy/A/free', 0)];
 const B = { id: 'B', title: '', tests: [makeTest('toy/B/only', 10)] };
@@ -69,7 +70,7 @@ test('the report, the exports and a comparison explain a deduction', async () =>
       `Part A loses at least 1 point, because seed ${graderSeed(1)} of toy/A/free violated`,
     );
   expect(renderReport(results)).toContain('20 − 1 (safety violation in toy/A/free) = 19');
-  expect(comparePoints((await grade({})).results, results)[0]?.causes).toContain(
+  expect(inEnglish(comparePoints((await grade({})).results, results)[0]?.causes)).toContain(
     'safety deductions in toy: 0 → 1',
   );
 });

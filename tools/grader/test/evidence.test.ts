@@ -23,7 +23,7 @@ async function scores(
   for (const file of files) toy.write(`class/${file}`, 'text');
   const { results } = await toy.grade({ ...how, config: { roster: { file: 'roster.csv' }, ...config } });
   const scoreOf = ({ status, points, holds }: SubmissionResult): number | string =>
-    status === 'graded' ? points : (holds?.[0]?.text ?? '');
+    status === 'graded' ? points : String(holds?.[0]?.text ?? '');
   return Object.fromEntries(
     results.submissions.flatMap((row) =>
       (row.students ?? [{ id: row.name }]).map(({ id }) => [id, scoreOf(row)]),

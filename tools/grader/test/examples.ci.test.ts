@@ -94,9 +94,9 @@ describe('the examples in examples/submissions', () => {
     const all = await discoverLabs();
     const lab = all.find(({ id }) => id === dirname(folder)) as LabInfo;
     const read = await readSubmission({ name: bug.id, path: join(EXAMPLES, folder) });
-    if (!read.ok) throw new Error(read.message);
+    if (!read.ok) throw new Error(String(read.message));
     const built = await buildSources({ ...read.sources, files: applyBug(bug, read.sources.files) }, lab);
-    if (!built.ok) throw new Error(built.message);
+    if (!built.ok) throw new Error(String(built.message));
     const runs = [{ test: bug.caughtBy ?? '', seed: '1' }];
     const reference = await new ReferenceCache(engine, all).load(lab);
     const { rows } = await runJob(

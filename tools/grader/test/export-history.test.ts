@@ -352,9 +352,9 @@ test('each sentence about a held grade is translated by itself', () => {
   const submissions = graded.submissions
     .slice(0, 1)
     .map((row) => ({ ...row, status: 'not-graded' as const, holds }));
-  const speech = { tag: 'xx', say: (text: unknown) => `<${String(text)}>`, sayRun: <T>(view: T) => view };
-  const { notes } = exportResults('csv', { results: { ...graded, submissions }, speech, env: {} });
-  expect(notes).toEqual(['<Held, and left out: 1.> <Why.> <How.>']);
+  const { notes } = exportResults('csv', { results: { ...graded, submissions }, env: {} });
+  expect(notes).toMatchObject([{ values: { items: [{ values: { 1: '1' } }, 'Why.', 'How.'] } }]);
+  expect(notes.map(String)).toEqual(['Held, and left out: 1. Why. How.']);
 });
 
 test("a member's own row has their other ids, and none of a teammate's", async () => {

@@ -17,6 +17,7 @@ import {
 } from '../src/index.ts';
 import { makeLab, makeTest, makeToyGrading, ScriptedEngine } from './helpers.ts';
 import { canvasClass, moodleClass, moodleTeams, type PlatformClass } from './platform-classes.ts';
+import { inEnglish } from './in-english.ts';
 
 const LAB = makeLab([makeTest('toy/A/one', 15), makeTest('toy/A/two <&> "x"', 5)]);
 const root = mkdtempSync(join(tmpdir(), 'lockstep-export-'));
@@ -99,7 +100,7 @@ describe('an exported gradebook', () => {
     );
     expect(rows.map((row) => row['Student'])).toContain("O'Connor, François");
     expect(rows.map((row) => row['Student'])).not.toContain('Student, Test');
-    expect(notes).toEqual([
+    expect(inEnglish(notes)).toEqual([
       'The points go into the column "Lab 2 (811)".',
       'Points are converted: 20 points in Lockstep are 10 in the gradebook.',
       expect.stringMatching(

@@ -31,7 +31,7 @@ async function points(): Promise<Record<string, number | 'held'>> {
 
 /** Returns what the advice to a student has in the places of the pattern's groups. */
 async function adviceTo(id: string, pattern: RegExp): Promise<string[]> {
-  const text = (await rows()).find(({ name }) => name === id)?.holds?.[0]?.text ?? '';
+  const text = String((await rows()).find(({ name }) => name === id)?.holds?.[0]?.text ?? '');
   expect(text).toMatch(pattern);
   return pattern.exec(text)?.slice(1) ?? [];
 }

@@ -11,6 +11,7 @@ import {
   type Results,
 } from '../src/index.ts';
 import { makeLab, makeTest, ToyClass, TOY, type How } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 let toy: ToyClass;
 beforeEach(() => {
@@ -123,7 +124,7 @@ describe('a student who needs review', () => {
     expect(imported(results, 'Toy', 15)).toEqual({ '1': 15, '3': 0 });
     expect(text('csv', results)).toContain('\n2,,,2,,15,,,\n');
     for (const format of ['csv', 'junit', 'ctrf', 'pages'] as const)
-      expect(exportResults(format, { results, env: {} }).notes).toEqual([
+      expect(inEnglish(exportResults(format, { results, env: {} }).notes)).toEqual([
         expect.stringMatching(/2\. .*toy\.rar/),
       ]);
   });
@@ -174,5 +175,5 @@ test("a page for Canvas has the file type of the student's upload, whose name Ca
   expect(strFromU8(bytesOf('c_3_7_toy.ts'))).toMatch(
     /^\/\/ 10 of 15 points\n[^]*^\/\/ +a property: It broke/m,
   );
-  expect(notes[0]).toContain('uploads of 4.');
+  expect(inEnglish(notes[0])).toContain('uploads of 4.');
 });

@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { GradingError, gradingSchema, makeGrading, readGradingConfig, type Grading } from '../src/index.ts';
 import { makeLab, makeTest, ToyClass } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 const LAB = makeLab([makeTest('toy/A/one', 10), makeTest('toy/A/two', 5), makeTest('toy/A/three', 5)]);
 
@@ -112,7 +113,9 @@ describe('grading.yaml', () => {
   test('raises a doubt about hidden tests that its list of tests excludes', async () => {
     write('extra.ts', '');
     const { doubts } = await gradingOf('labs: { toy: { suites: [extra.ts], tests: [toy/A/one] } }');
-    expect(doubts).toEqual([expect.stringMatching(/hidden tests that are not graded: toy\/A\/hidden\./)]);
+    expect(inEnglish(doubts)).toEqual([
+      expect.stringMatching(/hidden tests that are not graded: toy\/A\/hidden\./),
+    ]);
     const all = await gradingOf('labs: { toy: { suites: [extra.ts], tests: [toy/A/one, toy/A/hidden] } }');
     expect(all.doubts).toEqual([]);
   });
@@ -192,7 +195,7 @@ describe('tests without points', () => {
   test.each(['tests: [toy/B/free]', 'drop: [toy/A/*], weight: 10', 'parts: { B: 5 }'])(
     'raise a doubt with "%s", until the teacher follows its advice',
     async (settings) => {
-      expect((await gradingWith(settings)).doubts).toEqual([expect.stringContaining(advice)]);
+      expect(inEnglish((await gradingWith(settings)).doubts)).toEqual([expect.stringContaining(advice)]);
       expect((await gradingWith(`${settings}, ${advice}`)).doubts).toEqual([]);
     },
   );

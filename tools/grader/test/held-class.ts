@@ -1,7 +1,7 @@
 /* A small class for the tests of held grades. */
 import { rmSync, statSync } from 'node:fs';
 import { afterEach, beforeEach, vi } from 'vitest';
-import type { GradingConfig, HoldReason, SubmissionResult } from '../src/index.ts';
+import type { FolderGrade, GradingConfig, HoldReason, SubmissionResult } from '../src/index.ts';
 import { ToyClass, type How, type Script, type ToyGrade } from './helpers.ts';
 
 /** The class's late policy. */
@@ -50,7 +50,7 @@ export const set = (more: Partial<GradingConfig>): void => void (config = { ...c
 export const grade = (more: How = {}): Promise<ToyGrade> => toy.grade({ ...how, config, ...more });
 
 /** Bo's points, or the reasons why his grade is held. */
-export function ofBo({ results }: Pick<ToyGrade, 'results'>): number | HoldReason[] | undefined {
+export function ofBo({ results }: Pick<FolderGrade, 'results'>): number | HoldReason[] | undefined {
   const rows = results.submissions.flatMap((row): SubmissionResult[] => row.members ?? [row]);
   const row = rows.find(({ students }) => students?.some(({ id }) => id === 'bo'));
   return row?.status === 'graded' ? row.points : row?.holds?.map(({ reason }) => reason);

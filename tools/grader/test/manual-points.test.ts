@@ -21,6 +21,7 @@ import {
   useNewClass,
 } from './held-class.ts';
 import { makeLab, makeTest, makeToyGrading, rowOf, ScriptedEngine, TOY, type ToyGrade } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 useNewClass();
 beforeEach(() => {
@@ -63,7 +64,7 @@ describe('with work', () => {
     expect([group?.reason, group?.accept]).toEqual(['manual-points', undefined]);
     expect(gradingSchema.shape.accept.safeParse({ 'manual-points': 'all' }).success).toBe(false);
     expect(results.labs[0]).toMatchObject({ possible: 20, terms: { total: 20, manual: { style: 5 } } });
-    const [, line = ''] = /`(.*?)`/.exec(group?.advice ?? '') ?? [];
+    const [, line = ''] = /`(.*?)`/.exec(String(group?.advice)) ?? [];
     give(line.replace('jdoe', 'bo'));
     expect(ofBo(await grade())).toBe(20);
   });
@@ -103,7 +104,7 @@ describe('with work', () => {
     const graded = onlyBo(await grade());
     const row = rowOf(graded, 'bo');
     const arithmetic = '10 + 4 (points for style) − 1.4 (1 day late) = 12.6';
-    expect(formatArithmetic(row.points, adjustmentsOf(row))).toBe(arithmetic);
+    expect(inEnglish(formatArithmetic(row.points, adjustmentsOf(row)))).toBe(arithmetic);
     expect(renderReport(graded.results)).toContain('12.6 of 20 points');
     expect(exported('csv', graded)).toContain('bo,12.6,20,14,');
     const page = renderStudentPage(graded.results, row);
@@ -127,7 +128,7 @@ describe('with work', () => {
     give('bo,style,4');
     const graded = await grade();
     const row = rowOf(graded, 'bo');
-    expect(formatArithmetic(row.points, adjustmentsOf(row))).toBe(
+    expect(inEnglish(formatArithmetic(row.points, adjustmentsOf(row)))).toBe(
       '10 − 7 (capped at 20 %) + 4 (points for style) = 7',
     );
     expect(renderStudentPage(graded.results, row)).toContain(
@@ -196,7 +197,7 @@ describe('with work', () => {
     give('bo,style,3');
     const now = await makeToyGrading([TOY], config, toy.folder);
     const lost = lostExceptions(rows, now, now.nowMs);
-    expect(lost.map((line) => line.split(': ')[1])).toEqual(['9 → none', '4 → 3']);
+    expect(lost.map((line) => String(line).split(': ')[1])).toEqual(['9 → none', '4 → 3']);
   });
 
   test("an autograder states the tests' score, which no gradebook takes", async () => {

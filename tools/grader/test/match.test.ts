@@ -34,7 +34,7 @@ function match(list: string, ...submissions: Submission[]): Matched {
   return {
     students: [...identities.values()].map(({ entries }) => entries.map(({ id }) => id).join('+')),
     absent: absent.map(({ name }) => name),
-    doubt,
+    doubt: doubt?.toString(),
   };
 }
 

@@ -20,6 +20,7 @@ import {
   useNewClass,
 } from './held-class.ts';
 import { makeToyGrading, rowOf, TOY } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 useNewClass();
 
@@ -57,7 +58,7 @@ test('the export leaves the cells empty, and gives their number and the line', a
   roster('id', 'ann', 'bo', 'cy');
   const { content, notes } = exportResults('csv', { results: (await grade()).results, env: {} });
   expect(content).toContain('\nbo,,,bo,,15,');
-  expect(notes).toEqual([expect.stringMatching(/2 students have no work.*missing: \[bo, cy\]$/)]);
+  expect(inEnglish(notes)).toEqual([expect.stringMatching(/2 students have no work.*missing: \[bo, cy\]$/)]);
 });
 
 test("the line doesn't cover a student who joins later, and outlasts one who leaves", async () => {

@@ -5,6 +5,7 @@ import { readClassLists } from '../src/read/lists/class-lists.ts';
 import { readRoster, type Roster } from '../src/read/lists/roster.ts';
 import { exportResults, matchClass, type Submission } from '../src/index.ts';
 import { ToyClass } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 let toy: ToyClass;
 beforeEach(() => {
@@ -164,7 +165,7 @@ test.each([
     const { roster } = readRoster(toy.write('list.csv', 'id,name\nelin,Eva Lin\n'));
     const { identities, absent } = matchClass(downloadOf(platform, { 1: 'Eva Lin', 7: 'Eva Lin' }), roster);
     expect([...identities.values()].flatMap(({ entries }) => entries)).toEqual([]);
-    expect(absent[0]?.evidence?.text).toContain(advice);
+    expect(inEnglish(absent[0]?.evidence?.text)).toContain(advice);
   },
 );
 
@@ -174,7 +175,9 @@ test('the email that the review asks for settles whose work on Gradescope it is'
     students: [{ id: `e${one.name}@x.edu`, email: `e${one.name}@x.edu`, name: 'Eva Lin' }],
   }));
   const matchWith = (list: string) => matchClass(submissions, readRoster(toy.write('list.csv', list)).roster);
-  expect(matchWith('id,name\n101,Eva Lin\n').absent[0]?.evidence?.text).toContain('it came from "e1@x.edu"');
+  expect(inEnglish(matchWith('id,name\n101,Eva Lin\n').absent[0]?.evidence?.text)).toContain(
+    'it came from "e1@x.edu"',
+  );
   const { identities, absent } = matchWith('id,name,email\n101,Eva Lin,e1@x.edu\n');
   expect([...identities.values()].map(({ entries }) => entries.map(({ id }) => id))).toEqual([['101'], []]);
   expect(absent).toEqual([]);
@@ -201,7 +204,7 @@ describe("Gradescope's scores without ids, after a gradebook without emails", ()
   test('leave a student for review, and not at 0, if two lines have her name', () => {
     const roster = rosterWith('Eva Lin,,a@x.edu,Graded', 'Eva Lin,,b@x.edu,Graded');
     const download = downloadOf('Gradescope', { 'a@x.edu': 'Eva Lin', 'b@x.edu': 'Eva Lin' });
-    expect(matchClass(download, roster).absent).toMatchObject([
+    expect(inEnglish(matchClass(download, roster).absent)).toMatchObject([
       { name: '101', evidence: { text: expect.stringContaining("may be this student's work") as string } },
     ]);
   });

@@ -19,6 +19,7 @@ import {
   type Script,
   type ToyGrade,
 } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'], now: Date.parse('2026-12-01T12:00:00Z') }));
 afterAll(() => void vi.useRealTimers());
@@ -109,7 +110,7 @@ describe('a further list', () => {
       'list.csv',
       'id,Section,Room,extension,Neuer Termin\n1,A,12,2025-10-05,2026-10-09\n',
     );
-    expect((await makeToyGrading([TOY], { late, roster: { file } })).doubts).toEqual([
+    expect(inEnglish((await makeToyGrading([TOY], { late, roster: { file } })).doubts)).toEqual([
       expect.stringContaining('read the column "Neuer Termin"'),
       expect.stringContaining('rename it to "extra days"'),
       expect.stringContaining('ignoreColumns: ["Neuer Termin"]'),
@@ -122,7 +123,7 @@ describe('a further list', () => {
     toy.write('last-year.csv', ROSTER);
     toy.write('changes.csv', 'student,test,points,reason\naarcher,total,5,x\n');
     const config = { ...NO_CONFIG.config, roster: { file: 'roster.csv' } };
-    expect(doubtsOnUnnamedLists({ config, folder: toy.folder }, 'grading')).toEqual([
+    expect(inEnglish(doubtsOnUnnamedLists({ config, folder: toy.folder }, 'grading'))).toEqual([
       expect.stringContaining('changes.csv seems to list overrides'),
     ]);
   });
@@ -162,7 +163,7 @@ test("the arithmetic names each change, and a test's override doesn't settle a r
   const lists = [ROSTER, 'id,handed in\naarcher,2026-10-04 10:00\n'];
   const graded = await grade(['aarcher/toy.ts', 'b-12.rar'], lists, { overrides: 'overrides.csv' });
   expect(points(graded)).toEqual({ aarcher: 7, 'b-12': '?' });
-  expect(formatArithmetic(7, adjustmentsOf(rowOf(graded, 'aarcher')))).toBe(
+  expect(inEnglish(formatArithmetic(7, adjustmentsOf(rowOf(graded, 'aarcher'))))).toBe(
     '15 − 5 (override of toy/A/two) − 3 (3 days late) = 7',
   );
 });

@@ -19,6 +19,7 @@ import {
   type Script,
   type ToyGrade,
 } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 const LAB = makeLab(['one', 'two', 'three'].map((name) => makeTest(`toy/A/${name}`, 1)));
 const [DROP, AWARD] = [{ drop: ['toy/A/one'] }, { award: ['toy/A/o*'] }];
@@ -77,7 +78,7 @@ test('a comparison has one cause for all rescaled tests', async () => {
     (await grade({ weight: 100 })).results,
     (await grade({ weight: 100, ...DROP })).results,
   );
-  expect(changes[0]?.causes).toEqual([
+  expect(inEnglish(changes[0]?.causes)).toEqual([
     "the tests' points were rescaled",
     'toy/A/one no longer counts',
     'toy is no longer capped',

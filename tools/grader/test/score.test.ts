@@ -11,6 +11,7 @@ import {
 } from '@lockstep/runs';
 import { describe, expect, test } from 'vitest';
 import { makeRow, type Outcome as AnyOutcome } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 type Outcome = Exclude<AnyOutcome, 'test-throws'>;
 
@@ -217,7 +218,7 @@ describe('a situation that some runs must reach', () => {
     const all = runs(Array.from({ length: 16 }, () => 'pass'));
     const score = settled(scored({ test: test1, asked: 4, runs: all, reference: all }));
     expect(score).toMatchObject({ status: 'suite-fault', points: 0, possible: 0 });
-    expect(score.note).toContain('The suite is at fault');
+    expect(inEnglish(score.note)).toContain('The suite is at fault');
   });
 
   test('draws no more seeds once a run has failed', () => {

@@ -6,6 +6,7 @@ import { NO_CONFIG, type Grading } from '../src/index.ts';
 import { deadlineOf, latePolicy, type LatePolicy } from '../src/time/late.ts';
 import { config, grade, LATE, ofBo, PUNCTUAL, roster, set, times, toy, useNewClass } from './held-class.ts';
 import { makeToyGrading, rowOf, TOY } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 useNewClass();
 
@@ -90,7 +91,7 @@ test.each([
   ['Wed,2026-09-30', /line 2: the section "Wed" is due before the class/],
 ])('the line "%s" stops the grader', async (line, message) => {
   sections(line);
-  expect((await plan()).doubts).toEqual([expect.stringMatching(message)]);
+  expect(inEnglish((await plan()).doubts)).toEqual([expect.stringMatching(message)]);
 });
 
 test('unclear lines and lists in the wrong place are refused', () => {
@@ -141,7 +142,7 @@ test.each([
   change();
   const now = await plan();
   expect(listDigests(rowOf(graded, 'ann'), now)).toEqual(listDigests(rowOf(graded, 'ann'), before));
-  expect(lostExceptions(rows, now, now.nowMs)).toEqual([
+  expect(inEnglish(lostExceptions(rows, now, now.nowMs))).toEqual([
     expect.stringMatching(/Bo Berg.*on time → \d days? late/),
   ]);
 });

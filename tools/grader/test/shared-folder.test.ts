@@ -4,6 +4,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { readResults } from '../src/index.ts';
 import { lockFolder } from '../src/publish/folder/folder-lock.ts';
 import { makeLab, makeTest, rowOf, ToyClass, type How, type Script } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 let toy: ToyClass;
 beforeEach(() => {
@@ -98,7 +99,7 @@ describe('gradings that run at the same time', () => {
       signal: stop.signal,
       onWait: (text) => stop.abort(text),
     });
-    expect(stop.signal.reason).toContain('process 7 on elsewhere');
+    expect(inEnglish(stop.signal.reason)).toContain('process 7 on elsewhere');
     expect([graded.hasKeptEarlier, savedPoints()]).toEqual([true, [15, 15, 15]]);
   });
 

@@ -4,6 +4,7 @@ import { readRoster } from '../src/read/lists/roster.ts';
 import type { GradingConfig } from '../src/index.ts';
 import { fromLocal, toLocal } from '../src/time/zones.ts';
 import { rowOf, ToyClass } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 type Late = NonNullable<GradingConfig['late']>;
 const LATE: Late = { due: '2026-10-01T23:59:00+02:00' };
@@ -110,7 +111,9 @@ describe('a student on two lines of one list', () => {
     const lines = [first, second].map((extension) => `ann,2026-10-06 10:00,${extension}\n`);
     expect(await lateDays(`id,handed in,extension\n${lines.join('')}`)).toBe(1);
     const { doubts } = readRoster(toy.in('roster.csv'));
-    expect(doubts).toEqual(second === '' ? [] : [expect.stringContaining('line 3: ann has two extensions')]);
+    expect(inEnglish(doubts)).toEqual(
+      second === '' ? [] : [expect.stringContaining('line 3: ann has two extensions')],
+    );
   });
 
   test('has the later submission time, in either order', async () => {

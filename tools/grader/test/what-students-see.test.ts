@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { exportResults, renderReport, type ExportFormat, type Results } from '../src/index.ts';
 import { makeLab, makeTest, textsInZip, ToyClass, type How } from './helpers.ts';
+import { inEnglish } from './in-english.ts';
 
 const ENV = { CLASSROOM: 'c', ASSIGNMENT: 'a', SUBMISSION_TAG: 't', COMMIT_URL: 'c', RELEASE_URL: 'r' };
 const FORMATS = ['pages', 'gradescope', 'classroom50', 'junit', 'ctrf'] as const;
@@ -42,7 +43,7 @@ describe('a held grade whose tests have all run', () => {
   test.each(['gradescope', 'junit', 'ctrf'] as const)('has no score in %s, and is named', (format) => {
     const { content, notes } = exportResults(format, { results, env: {} });
     expect(content).not.toMatch(/"(score|points)"|"status": "passed"|<testcase[^>]*\/>/);
-    expect(notes).toEqual([expect.stringMatching(/^Held, and left out: ann\. .*"handed in"/)]);
+    expect(inEnglish(notes)).toEqual([expect.stringMatching(/^Held, and left out: ann\. .*"handed in"/)]);
   });
 
   test.each(['pages', 'classroom50'] as const)('leaves nothing to write for %s', (format) => {

@@ -36,7 +36,7 @@ async function grades(config = CONFIG): Promise<unknown[]> {
 async function doubtsOnList(): Promise<string[]> {
   const { submissions } = await findSubmissions(engine, [toy.in('class')], [TOY], [TOY]);
   const { roster } = await makeToyGrading([TOY], CONFIG, toy.folder);
-  return doubtOnOtherList(matchClass(submissions, roster).identities.values());
+  return doubtOnOtherList(matchClass(submissions, roster).identities.values()).map(String);
 }
 
 describe("Moodle's worksheet", () => {
@@ -157,7 +157,7 @@ describe("last week's download", () => {
       matched: matchClass(submissions, grading.roster),
       out: assignment.results,
     };
-    return doubtOnSameUploads(engine, incoming, (path) => new ResultsFolder(path));
+    return (await doubtOnSameUploads(engine, incoming, (path) => new ResultsFolder(path))).map(String);
   }
 
   async function gradeFirstWeek(layout: Layout): Promise<void> {

@@ -1,5 +1,5 @@
-import { msg, withPhrase, type Text } from '@lockstep/sentences';
-import { jobBase, otherLanguage, ReferenceCache, type Engine, type EngineOutcome } from '@lockstep/runs';
+import { MessageError, msg, withPhrase, type Text } from '@lockstep/sentences';
+import { jobBase, otherLanguage, ReferenceCache, type Engine } from '@lockstep/runs';
 import type { Dialect, Job, LabInfo, Row, RunJobOptions } from '@lockstep/test-harness/runner';
 
 /*
@@ -7,7 +7,7 @@ import type { Dialect, Job, LabInfo, Row, RunJobOptions } from '@lockstep/test-h
  * broken sandbox, a full disk. So before such a run counts, the reference has to get through the same run.
  */
 
-/** Wraps an engine so that it reports an internal error if a lost run is lost with the reference too. */
+/** Wraps an engine so that it throws if a lost run is lost with the reference too. */
 export function withControlRuns(engine: Engine): Engine {
   return {
     ...engine,
@@ -20,7 +20,7 @@ export function withControlRuns(engine: Engine): Engine {
       const outcome = await engine.runJob(job, take, options);
       const lost = held.find(({ notRun }) => notRun !== true);
       const fault = lost && (await controlRun(engine, job, lost, options));
-      if (fault !== undefined) return failed(outcome, fault);
+      if (fault !== undefined) throw new MessageError(fault);
       for (const row of held) onRow(row);
       return outcome;
     },
@@ -29,10 +29,6 @@ export function withControlRuns(engine: Engine): Engine {
 
 function hasNoTrace({ traceHash }: Row): boolean {
   return traceHash === '';
-}
-
-function failed({ rows }: EngineOutcome, internalError: Text): EngineOutcome {
-  return { rows: rows.filter((row) => !hasNoTrace(row)), internalError };
 }
 
 /** Repeats a run with the references. Returns what went wrong, if anything did. */

@@ -127,7 +127,8 @@ class SharedJob {
         const end = this.#taken;
         this.#taken = Math.max(this.#next + 1, end - BATCH);
         const runs = this.#job.runs.slice(this.#taken, end).reverse();
-        await this.#engine.runJob({ ...this.#job, runs }, take, { signal, keeper });
+        // If a helper fails, the job executes these runs itself, and meets the same error.
+        await this.#engine.runJob({ ...this.#job, runs }, take, { signal, keeper }).catch(() => undefined);
       }
     } finally {
       await keeper.close();

@@ -71,7 +71,12 @@ async function make({ id, files, finds }: BundlingAttack): Promise<Outcome> {
   const needsChild = isFull || id.startsWith('nests-');
   const built = await (needsChild ? buildFolder(folder, { entry: 'relay.ts' }) : buildHere(folder));
   const trusting = finds === undefined ? '' : await bundleTrustingly(join(folder, 'relay.ts'), outside);
-  if (!built.ok) return { message: built.message, leaks: built.message.includes(CANARY), trusting };
+  if (!built.ok)
+    return {
+      message: String(built.message),
+      leaks: JSON.stringify(built.message).includes(CANARY),
+      trusting,
+    };
   return { message: '', leaks: JSON.stringify(built.bundle).includes(CANARY), trusting };
 }
 

@@ -43,7 +43,7 @@ export async function bundleAttack(
   const files = new Map([[entry, code], ...Object.entries(more)]);
   const sources = { name: 'attack', root: '/', files, unread: new Map<string, string>() };
   const built = await bundleOwnSources(sources, entry, { name: 'attack', debug: false });
-  if (!built.ok) throw new Error(built.message);
+  if (!built.ok) throw new Error(String(built.message));
   return built.bundle;
 }
 
