@@ -23,13 +23,14 @@ test.each(LABS)(
     const { known, given } = await baselineOf(lab, LABS, { config: {}, folder: '.' } as ReadConfig);
     const code = new GivenCode(given);
     const ours = known.map(({ files }) => code.subtractFrom(files).prints);
-    const areWorked = (...pair: number[]): boolean => pair.every((i) => known[i]?.title.includes('worked'));
+    const areWorked = (...pair: number[]): boolean =>
+      pair.every((i) => String(known[i]?.title).includes('worked'));
     expect(findMatches(ours, [], areWorked).matches).toEqual([]);
     const copies = Object.values(STYLES).map(
       (style) => code.subtractFrom(disguised(known[0]?.files ?? new Map(), style)).prints,
     );
     const { matches } = findMatches(copies, ours, () => true);
-    expect(matches.map(({ other, share }) => [known[other]?.title, share > 0.5])).toEqual(
+    expect(matches.map(({ other, share }) => [String(known[other]?.title), share > 0.5])).toEqual(
       copies.map(() => ['our worked solution', true]),
     );
   },
@@ -89,7 +90,7 @@ test('a copy of a released solution is noticed after the solution has been rewri
   const code = new GivenCode([]);
   const ours = known.map(({ files }) => code.subtractFrom(files).prints);
   const { matches } = findMatches([code.subtractFrom(copy).prints], ours, () => false);
-  expect(matches.map(({ other, share }) => [known[other]?.title, share])).toEqual([
+  expect(matches.map(({ other, share }) => [String(known[other]?.title), share])).toEqual([
     ['our worked solution from 1.99.0 up to part A', 1],
   ]);
 });

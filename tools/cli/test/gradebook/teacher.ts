@@ -137,7 +137,8 @@ export class Teacher {
       return;
     for (const [student, holds] of held)
       for (const hold of holds) {
-        const { reason, advice } = hold;
+        const { reason } = hold;
+        const advice = String(hold.advice);
         const override = desk.overrides.get(student);
         // The teacher knows whether the download is complete, and whether an extension is running.
         if (reason === 'missing' && hold.claims?.length === 0) {

@@ -41,7 +41,7 @@ export async function findFailingRun(
     labs,
     (await regrade.replacement(engine))?.graded ?? regrade.submissions,
     { ...grading, plans, overrides: [], showsHiddenFailures: true },
-    { jobs: 1, select: (everybody) => regrade.select(everybody), kept: regrade.kept, buildWorked },
+    { jobs: 1, select: (everybody) => regrade.select(everybody), retained: regrade.retained, buildWorked },
   );
   const again = results.submissions.find((row) => row.name === name)?.labs[0];
   if (again?.reason !== undefined) throw new GradingError(again.reason);

@@ -34,11 +34,11 @@ export async function gradeClass(
   const everybody = matchClass(submissions, grading.roster);
   checkClass(everybody, grading, options);
   const { identities, absent } = options.select?.(everybody) ?? everybody;
-  const { kept = [] } = options;
-  const isClass = identities.size + absent.length > 1 || kept.length > 1;
+  const { retained = [] } = options;
+  const isClass = identities.size + absent.length > 1 || retained.length > 1;
   const { nowMs } = grading;
   const settler = new ClassSettler(everybody, grading, options, { nowMs, isClass });
-  const editionOf = classEditions({ engine, submissions, kept, setting: grading.goEdition });
+  const editionOf = classEditions({ engine, submissions, retained, setting: grading.goEdition });
   const queue = new PQueue({ concurrency: options.jobs });
   options.watchJobs?.((jobs) => {
     queue.concurrency = jobs;

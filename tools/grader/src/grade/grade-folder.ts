@@ -142,7 +142,7 @@ async function update(
       (async (name, lab, hash, sources) =>
         folder.code.keep(name, lab.id, hash, await ownCode(lab, labs, sources))),
     select: (everybody) => regrade.select(everybody),
-    kept: regrade.kept,
+    retained: regrade.retained,
     earlier: regrade.earlier,
     hasUnknownOthers: regrade.hasUnknownOthers,
   });
@@ -150,7 +150,7 @@ async function update(
   const updated = new Set(short.results.submissions.map(({ name }) => name));
   // Absent students never reach the progress callback, so report their rows here.
   for (const row of short.results.submissions) if (!soFar.has(row)) options.onResult?.(row);
-  const rows = mergeRows(regrade.kept, short.results.submissions);
+  const rows = mergeRows(regrade.retained, short.results.submissions);
   const lost = lostRows(folder.results?.submissions ?? [], rows.filter(hasWork));
   if (signal?.aborted === true && folder.results !== undefined && lost.length > 0)
     return { results: folder.results, updated: new Set(), hasKeptEarlier: true, faults };
@@ -165,7 +165,7 @@ async function update(
     ? await compare({ results: merged, roster: grading.roster, code: folder.code, baselines, handedIn })
     : { results: merged, similarity: undefined };
   lock.assertHeld();
-  const times = withUploads(short.times, uploads, folder, regrade.kept.length > 0);
+  const times = withUploads(short.times, uploads, folder, regrade.retained.length > 0);
   const changed = rowsWithOtherPoints(folder.results, results);
   const former =
     changed.length > 0 && folder.results ? { results: folder.results, path: folder.nextAside() } : undefined;
@@ -173,7 +173,7 @@ async function update(
     folder.setAside(regrade.isOfOthers);
   else if (former !== undefined) folder.copyAside(changed);
   if (signal?.aborted !== true) replacement?.keep();
-  await folder.write({ results, times, similarity }, regrade.kept.length === 0 ? undefined : updated);
+  await folder.write({ results, times, similarity }, regrade.retained.length === 0 ? undefined : updated);
   folder.code.keepOnly(rows.map(({ name }) => name));
   return { results, updated, former, faults, similarity };
 }

@@ -73,7 +73,7 @@ export async function previewClass(
   const { results } = await gradeClass(stored, labs, graded, unseen, {
     ...rest,
     select: (everybody) => regrade.select(everybody),
-    kept: regrade.kept,
+    retained: regrade.retained,
     hasUnknownOthers: regrade.hasUnknownOthers,
     progress,
   });

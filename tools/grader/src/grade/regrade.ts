@@ -37,7 +37,7 @@ export class Regrade {
   /** The submissions to grade, unless {@link replacement} returns others. */
   readonly submissions: readonly Submission[];
   /** Existing rows that stay unless this grading replaces them. */
-  readonly kept: readonly SubmissionResult[];
+  readonly retained: readonly SubmissionResult[];
   /** True if the existing results are for a different class, or for different parts of the same labs. */
   readonly isOfOthers: boolean;
   readonly #folder: ResultsFolder;
@@ -79,7 +79,7 @@ export class Regrade {
       !this.#isOfFew && (shared.length * 2 < present.length || isOtherPart(folder.results, this.#header));
     const names = new Set(rows.map(({ name }) => name));
     this.submissions = this.#isOfFew || this.isOfOthers ? meant : this.#replacements.applyTo(found, names);
-    this.kept = this.#rowsToKeep();
+    this.retained = this.#rowsToKeep();
     if (folder.results !== undefined && !this.isOfOthers) refuseShiftedOverrides(folder.results, grading);
   }
 
@@ -114,7 +114,7 @@ export class Regrade {
       const graded = await this.#replacements.preferNewer(engine, this.submissions, this.#found);
       return { graded, keep: () => undefined };
     }
-    if (!this.#isOfFew || this.kept.length === 0) return undefined;
+    if (!this.#isOfFew || this.retained.length === 0) return undefined;
     const all = await Promise.all(
       this.submissions.map((one, i) => this.#replace(one, this.#found[i], engine)),
     );
@@ -134,7 +134,7 @@ export class Regrade {
     const [identity] = matchClass([own], this.#grading.roster).identities.values();
     const person = { name: own.name, students: [...(identity?.students ?? [])] };
     // A student outside the class has no submission to replace.
-    if (!this.kept.some((one) => isSameRow(one, person))) return { graded: [own], keep: () => undefined };
+    if (!this.retained.some((one) => isSameRow(one, person))) return { graded: [own], keep: () => undefined };
     const { submission, keep } = await this.#replacements.correct(engine, own, row, last);
     return { graded: [submission], keep };
   }
@@ -145,7 +145,7 @@ export class Regrade {
       return this.#withWork(selectStudents(everybody, this.#students, this.#grading.roster));
     if (this.#isOfOne) return { ...everybody, absent: [] };
     const isNew = ({ name, identity }: MatchedClass['absent'][number]): boolean =>
-      !this.kept.some((row) => isSameRow(row, { name, students: [...identity.students] }));
+      !this.retained.some((row) => isSameRow(row, { name, students: [...identity.students] }));
     return { ...everybody, absent: everybody.absent.filter(isNew) };
   }
 
@@ -154,7 +154,7 @@ export class Regrade {
    * rows.
    */
   #withWork(chosen: MatchedClass): MatchedClass {
-    const graded = this.kept.filter(hasWork);
+    const graded = this.retained.filter(hasWork);
     for (const { name, identity } of chosen.absent) {
       const row = graded.find((one) => isSameRow(one, { name, students: [...identity.students] }));
       if (row !== undefined)
@@ -194,7 +194,7 @@ export class Regrade {
     const { results, isUnreadable } = this.#folder;
     const place = relative(process.cwd(), this.#folder.nextAside());
     if (isUnreadable) return msg`The existing results cannot be read. They will be moved to ${place}.`;
-    if (results === undefined || this.kept.length > 0) return undefined;
+    if (results === undefined || this.retained.length > 0) return undefined;
     const change = results.submissions.some(hasWork) ? this.#changeFrom(results) : undefined;
     if (change !== undefined) return msg`The existing results ${change}. They will be moved to ${place}.`;
     if (!isClass(results)) return undefined;

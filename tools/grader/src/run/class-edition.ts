@@ -20,7 +20,7 @@ export interface EditionSources {
   readonly engine: Pick<Engine, 'readSubmission'>;
   readonly submissions: readonly Submission[];
   /** The rows of an earlier grading that this one keeps. */
-  readonly kept: readonly SubmissionResult[];
+  readonly retained: readonly SubmissionResult[];
   readonly setting: string | undefined;
 }
 
@@ -40,11 +40,11 @@ export function classEditions(
 }
 
 async function editionsIn(
-  { engine, submissions, kept }: EditionSources,
+  { engine, submissions, retained }: EditionSources,
   lab: LabInfo,
   language: Language,
 ): Promise<(readonly string[])[]> {
-  const all: (readonly string[])[] = kept
+  const all: (readonly string[])[] = retained
     .flatMap(({ labs }) => labs)
     .flatMap((one) =>
       one.lab === lab.id && one.status === 'graded' && one.dialect ? [[one.dialect.edition]] : [],

@@ -53,7 +53,7 @@ export interface GradeOptions {
   /** Allows the lists to name students who aren't part of this grading. */
   readonly hasUnknownOthers?: boolean;
   /** The rows of an earlier grading that stay. They tell us the class's edition. */
-  readonly kept?: readonly SubmissionResult[];
+  readonly retained?: readonly SubmissionResult[];
   /** The class's rows in its last grading. They show which overrides a regrade has overtaken. */
   readonly earlier?: readonly SubmissionResult[];
 }

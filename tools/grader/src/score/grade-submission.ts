@@ -79,6 +79,10 @@ function doubtOnTimeLimit({ lab, tests }: LabResult): Hold[] {
   return [hold('out-of-time', msg`${lab} reached its time limit, so its remaining seeds count as failed.`)];
 }
 
+function outOfTime(lab: LabInfo, allowanceMs: number): LabOutcome {
+  return heldResult(lab, 'not-graded', hold('out-of-time', describeOutOfTime(allowanceMs)));
+}
+
 /** One hold for each reason why a Go solution's failures may not be its fault. */
 function doubtsOnFailures(rows: readonly Row[]): Hold[] {
   const doubts = rows.flatMap(({ verdict }) => (verdict.status === 'fail' && verdict.doubt) || []);
@@ -286,11 +290,7 @@ export class SubmissionGrader {
     this.spentMs += sum([tested, searched].map(({ spentMs, recordingMs }) => spentMs + recordingMs));
     this.runs += tested.runs + searched.runs;
     const rows = [...tested.rows, ...searched.rows];
-    if (ranOutOfTime(rows))
-      return {
-        ...heldResult(lab, 'not-graded', hold('out-of-time', describeOutOfTime(wallMs))),
-        hash: bundle.hash,
-      };
+    if (ranOutOfTime(rows)) return { ...outOfTime(lab, wallMs), hash: bundle.hash };
     const failures = [...tested.failures, ...searched.failures];
     const tests: TestResult[] = [];
     const scores = [...tested.scores, ...searched.scores].map((score) => withAward(plan, score));

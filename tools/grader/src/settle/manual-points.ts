@@ -91,8 +91,8 @@ export function doubtsOnPending({ lab, manual = [] }: LabResult): Hold[] {
   return manual
     .filter(({ isPending }) => isPending)
     .map(({ id, possible }) => {
-      const advice = msg`Add a line such as \`jdoe,${id},${shortPoints(possible)}\` for each student to the CSV file that
-            \`overrides\` names in grading.yaml. Its header is \`student,test,points,reason\`.`;
+      const advice = msg`Add a line such as \`jdoe,${id},${shortPoints(possible)}\` for each student to the CSV file
+        that \`overrides\` names in grading.yaml. Its header is \`student,test,points,reason\`.`;
       return {
         ...hold('manual-points', msg`There are no points for ${nameOfItem({ id })} yet.`, advice),
         lab,

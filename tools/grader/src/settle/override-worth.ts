@@ -67,8 +67,8 @@ function isDropped(plans: readonly LabPlan[], test: string): boolean {
 }
 
 /**
- * Throws {@link GradingError} for an override above its maximum, unless it's marked as a bonus. A test's maximum depends
- * on the submission's language, so before the grading we know only that it's at most the lab's.
+ * Throws {@link GradingError} for an override above its maximum, unless it's marked as a bonus. A test's maximum
+ * depends on the submission's language, so before the grading we know only that it's at most the lab's.
  */
 export function refuseExcess(override: Override, plans: readonly LabPlan[]): void {
   const { student, target, points, outOf, isBonus } = override;
@@ -80,7 +80,7 @@ export function refuseExcess(override: Override, plans: readonly LabPlan[]): voi
   );
 }
 
-/** Throws {@link GradingError} if the earlier results applied an override, and its target's maximum has changed since. */
+/** Throws {@link GradingError} if the earlier results applied an override whose target has another maximum now. */
 export function refuseShiftedOverrides(before: Results, { overrides, plans }: Grading): void {
   const targets = overrideTargets(plans).filter((target) => !isDropped(plans, target));
   const shifted = overrides.flatMap((override) => {

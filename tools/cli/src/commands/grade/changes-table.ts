@@ -21,11 +21,7 @@ export function showChanges(io: Io, before: Results, after: Results): void {
     ...one,
     name: fullNameIn(everybody, one.name),
   }));
-  const labIdsOf = ({ labs }: Results): string =>
-    labs
-      .map(({ id }) => id)
-      .sort()
-      .join(', ');
+
   const [old, own] = [labIdsOf(before), labIdsOf(after)];
   const ungraded = after.submissions.filter(({ status }) => status !== 'graded').map(fullName);
   io.out('');
@@ -85,6 +81,13 @@ export function showChanges(io: Io, before: Results, after: Results): void {
       msg`${pluralize(changes.length, 'result')} of ${after.submissions.length + rowless.length} changed`,
     ),
   );
+}
+
+function labIdsOf({ labs }: Results): string {
+  return labs
+    .map(({ id }) => id)
+    .sort()
+    .join(', ');
 }
 
 function fromTo({ before, after }: PointsChange): string {
