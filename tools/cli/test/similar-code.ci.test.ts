@@ -54,7 +54,7 @@ async function matchesIn(
     code: { read: (name) => new Map(Object.entries(work[Number(name)] ?? {})) },
     baselines: new Map([[lab, await baselineOf(findLab(LABS, lab), LABS, read)]]),
   });
-  return pairs.map(({ other, share }) => `${other}: ${share}`);
+  return pairs.map(({ other, share }) => `${String(other)}: ${share}`);
 }
 
 test.each(LABS)('$id: a copy of part A or B matches only our solution of that part', async (lab) => {
