@@ -20,7 +20,7 @@ describe('names', () => {
   });
 
   test('are all listed if none is similar', () => {
-    expect(suggest('zebra', names)).toBe('Available: raft, kv, shardkv, mapreduce, primary-backup.');
+    expect(String(suggest('zebra', names))).toBe('Available: raft, kv, shardkv, mapreduce, primary-backup.');
   });
 });
 

@@ -77,7 +77,8 @@ function headingOf(io: Io, { field = '', node, fromMs, toMs }: HistoryQuery, tot
   const name = visibleText(field);
   const where = node === undefined ? localize(io, 'all nodes') : visibleText(node);
   const isWhole = fromMs === undefined && toMs === undefined;
-  const when = isWhole ? '' : `\n${describeWindow(io, { fromMs: fromMs ?? 0, toMs: toMs ?? Infinity })}`;
+  const window = { fromMs: fromMs ?? 0, toMs: toMs ?? Infinity };
+  const when = isWhole ? '' : `\n${localize(io, describeWindow(window))}`;
   if (total > 0) return localize(io, msg`Changes of ${name} on ${where}`) + when;
   return localize(io, msg`No changes of ${name} on ${where}`) + when;
 }

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { joinTexts, msg, type Text } from '@lockstep/sentences';
 import type { RunResult } from '@lockstep/test-harness/suite';
 import { formatMs } from '@lockstep/test-harness/text';
 import {
@@ -92,14 +92,15 @@ const LEGEND_GAP = '   ';
 
 function showLines(io: Io, lines: readonly string[]): void {
   for (const line of lines) io.out(line);
-  for (const line of legendLines(localize(io, timelineLegend(io.ascii)), io.columns - LEGEND_INDENT.length))
+  const legend = timelineLegend(io.ascii).map((entry) => localize(io, entry));
+  for (const line of legendLines(legend, io.columns - LEGEND_INDENT.length))
     io.out(io.colors.dim(`${LEGEND_INDENT}${line}`));
 }
 
 /** Wraps a legend without splitting an entry. */
-function legendLines(legend: string, columns: number): string[] {
+function legendLines(legend: readonly string[], columns: number): string[] {
   const lines: string[] = [];
-  for (const mark of legend.split(LEGEND_GAP)) {
+  for (const mark of legend) {
     const joined = [...lines.slice(-1), mark].join(LEGEND_GAP);
     if (lines.length > 0 && displayWidth(joined) <= columns) lines[lines.length - 1] = joined;
     else lines.push(mark);
@@ -148,18 +149,19 @@ export function showWindow(
       : linesWithCode(io, own, asked, { ...options, code });
   const window = until(asked, cutAtUs);
   showMissingStart(io, trace, window);
-  const stretch = describeWindow(io, window);
+  const stretch = describeWindow(window);
   // The first line is the header.
   if (lines.length < 2) {
     const last = formatMs((trace.at(-1)?.atUs ?? 0) / 1000);
     const end = localize(io, msg`; the last event of the run is at ${last}.`);
     const what = own.length === 0 ? ', nothing happens' : ', only minor events happen';
-    io.out(`  ${stretch}${localize(io, what)}${end}`);
+    io.out(`  ${localize(io, stretch)}${localize(io, what)}${end}`);
     return;
   }
   const down = downAt(trace, window, options.nodes);
-  const isDown = down.length === 0 ? '' : localize(io, msg` (down at first: ${down.join(', ')})`);
-  io.out(`  ${localize(io, msg`${stretch + isDown}: `).trimEnd()}`);
+  const heading =
+    down.length === 0 ? stretch : joinTexts([stretch, msg` (down at first: ${down.join(', ')})`], '');
+  io.out(`  ${localize(io, msg`${heading}: `).trimEnd()}`);
   showLines(io, lines);
   const remarks =
     code === undefined
@@ -248,13 +250,10 @@ export function checkNode(node: string | undefined, nodes: readonly string[]): v
 }
 
 /** Names a window, as in "From 350 ms to the end". */
-export function describeWindow(io: Io, { fromMs, toMs }: Window): string {
-  return localize(
-    io,
-    Number.isFinite(toMs)
-      ? msg`From ${milliseconds(fromMs)} to ${milliseconds(toMs)}`
-      : msg`From ${milliseconds(fromMs)} to the end`,
-  );
+export function describeWindow({ fromMs, toMs }: Window): Text {
+  return Number.isFinite(toMs)
+    ? msg`From ${milliseconds(fromMs)} to ${milliseconds(toMs)}`
+    : msg`From ${milliseconds(fromMs)} to the end`;
 }
 
 /** The recording of a very long run lacks its first events. This says so if the window has some of them. */

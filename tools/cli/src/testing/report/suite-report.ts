@@ -129,7 +129,9 @@ export function inEnglish(report: SuiteReport): z.infer<typeof suiteReportSchema
     const { note, ...rest } = test;
     return note === undefined ? rest : { ...test, note: String(note) };
   });
-  return { ...report, tests };
+  const check = report.raceCheck;
+  if (check?.problem === undefined) return { ...report, tests };
+  return { ...report, tests, raceCheck: { ...check, problem: String(check.problem) } };
 }
 
 /** Builds a report from the rows of a suite's runs. Points follow the settings of the course. */
