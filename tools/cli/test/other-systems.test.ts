@@ -42,7 +42,7 @@ test("--watch polls on WSL's Windows drives, but not on ext4 or for a missing fo
 });
 
 test("the grader says why a refused bwrap isn't used", () => {
-  expect(describeSandbox(['limits'], 'setting up uid map: Permission denied')).toEqual([
+  expect(describeSandbox(['limits'], 'setting up uid map: Permission denied').map(String)).toEqual([
     'operating system sandbox: limits',
     expect.stringMatching(/uid map: Permission denied.*user namespaces/),
   ]);
