@@ -1,5 +1,5 @@
 /** The trace of a run: its events, their hash, and how to display them. */
-export { cut, cutFront, cutPhrase, MAX_NAME, MAX_TEXT } from './bounded.ts';
+export { cut, cutFront, cutPhrase, isPhrase, MAX_NAME, MAX_TEXT } from './bounded.ts';
 export { emptyReplies, emptyRepliesSentence } from './empty-replies.ts';
 export { isDeviceCall, TRACE_KINDS } from './event.ts';
 export { MAX_KEY_EVENTS, isLandmark, nodesOf, selectKeyEvents } from './key-events.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Phrase } from '@lockstep/sentences';
+import { msg, type Phrase, type Text } from '@lockstep/sentences';
 import { isDeviceCall, type TraceEvent, type TraceKind, type WhyStep } from './event.ts';
 import { hundredths } from './history.ts';
 import { nodesOf } from './key-events.ts';
@@ -275,20 +275,19 @@ function isIn(rows: readonly Row[], node: NodeId): boolean {
   return rows.some((row) => row.node === node || row.from === node);
 }
 
-/** Returns a one-line legend for a timeline's marks. */
-export function timelineLegend(ascii = false): string {
+/** Returns the entries of a legend for a timeline's marks. */
+export function timelineLegend(ascii = false): Text[] {
   const { marks, start, shaft, right, lost } = ascii ? ASCII : UNICODE;
-  const arrow = `${start}${shaft}${right}`;
   return [
-    `${arrow} delivered`,
-    `${start}${shaft}${lost} lost`,
-    `${marks.timeout} no reply`,
-    `${marks.state} state`,
-    `${marks.log} log`,
-    `${marks.fault} fault`,
-    `${marks.crash} crash`,
-    `${marks.boot} boot`,
-  ].join('   ');
+    msg`${start + shaft + right} delivered`,
+    msg`${start + shaft + lost} lost`,
+    msg`${marks.timeout} no reply`,
+    msg`${marks.state} state`,
+    msg`${marks.log} log`,
+    msg`${marks.fault} fault`,
+    msg`${marks.crash} crash`,
+    msg`${marks.boot} boot`,
+  ];
 }
 
 /** One character in the node columns. */
