@@ -1,7 +1,7 @@
 import { catalogueTests, variantTests } from '@lockstep/test-harness/vitest-bugs';
 import { afterAll, describe, test } from 'vitest';
 
-// Each bug on the one test that its file names; `lockstep bugs dynamo` tries all tests.
+// Only the full tier runs every bug and variant. The others run a sample, and check that the rest still apply.
 const isSample = process.env['LOCKSTEP_FULL'] !== '1';
 await catalogueTests('dynamo', {
   describe,

@@ -89,8 +89,11 @@ describe('the clock of a process', () => {
     expect(hasRun).toBe(false);
   });
 
-  it('treats a negative delay as zero', async () => {
-    await expect(clock.sleep(-5)).resolves.toBeUndefined();
+  it("treats a negative delay as zero, so it doesn't overtake an earlier timer", async () => {
+    const order: number[] = [];
+    for (const ms of [60_000, 0, -60_000]) clock.after(ms, () => order.push(ms));
+    await clock.sleep(0);
+    expect(order).toEqual([0, -60_000]);
   });
 
   it('rejects an invalid delay or callback', () => {

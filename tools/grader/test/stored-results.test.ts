@@ -39,10 +39,9 @@ test('the samples cover each form of the results', () => {
 
 describe.each(SAMPLES)('%s', (path) => {
   test('opens whole, and is the same once it has been written again', () => {
-    // The migration drops Go's number of rules, and renames some bounds.
-    const changed = new Set(['rules', 'property', 'phrase']);
+    // The migration drops Go's number of rules.
     const stored: unknown = JSON.parse(textOf(path), (key, value: unknown) =>
-      changed.has(key) || (path === DOUBTFUL && key === 'status' && value === 'graded') ? undefined : value,
+      key === 'rules' || (path === DOUBTFUL && key === 'status' && value === 'graded') ? undefined : value,
     );
     const results = open(path);
     expect(results).toMatchObject(stored as Results);
