@@ -32,7 +32,7 @@ interface Path {
   readonly callers: Map<Frame, Path>;
 }
 
-/** We look after every step, so a flood of goroutines must not count in full. */
+/** We read them after every step, so a flood of goroutines must not count in full. */
 const MAX_GOROUTINES = 500;
 const MAX_FRAMES = 24;
 const MAX_CHANNELS = 16;
@@ -72,13 +72,10 @@ export class Goroutines {
   }
 
   /** Call this after each step. */
-  look(view: DataView): void {
-    try {
-      this.#report?.(...this.#changes(view));
-    } catch {
-      // An old program has no `unwind`, and a new runtime may have other fields. The report then lacks these waits.
-      this.stop();
-    }
+  record(view: DataView): void {
+    if (this.#report === undefined) return;
+    const offsets = (this.#offsets ??= offsetsOf(this.#program));
+    if (offsets !== undefined) this.#report(...this.#changes(view, offsets));
   }
 
   /** Ends all waits, and records no more. */
@@ -93,13 +90,13 @@ export class Goroutines {
   /** Says where the goroutine with this id is between two steps. Go gives its address to another once it has ended. */
   placeOf(view: DataView, address: number, id: number): LockHolder['now'] {
     const offsets = (this.#offsets ??= offsetsOf(this.#program));
+    if (offsets === undefined) return { on: undefined, stack: [] };
     if (view.getUint32(address + offsets.id, true) !== id) return 'returned';
     const { on, stack } = this.#unwind(view, address + offsets.registers) ?? this.#root;
     return stack.length === 0 ? 'returned' : { on: on === 'pause' ? 'sleep' : on, stack };
   }
 
-  #changes(view: DataView): [woken: BlockedGoroutine[], blocked: BlockedGoroutine[]] {
-    const offsets = (this.#offsets ??= offsetsOf(this.#program));
+  #changes(view: DataView, offsets: Offsets): [woken: BlockedGoroutine[], blocked: BlockedGoroutine[]] {
     const { list, id, switches } = offsets;
     const first = view.getUint32(list, true);
     const count = Math.min(view.getUint32(list + 8, true), MAX_GOROUTINES);
@@ -177,17 +174,16 @@ function extended(path: Path, frame: Frame): Path {
   return longer;
 }
 
-function offsetsOf(program: string): Offsets {
+/** Returns `undefined` if a newer Go has renamed one of these private fields. Reports then list no waits. */
+function offsetsOf(program: string): Offsets | undefined {
   const { layoutOf, unwind } = symbolsOf(program);
   const [list, type] = unwind(0) as [number, number];
-  const fieldOf = (pointer: number, name: string): Layout['Fields'][number] => {
-    const field = layoutOf(layoutOf(pointer).Element).Fields.find(({ Name }) => Name === name);
-    if (field === undefined) throw new Error(`Go's runtime has no field ${name}`);
-    return field;
-  };
-  const offsetOf = (name: string, pointer = type): number => fieldOf(pointer, name).Offset;
-  const queued = fieldOf(type, 'waiting').Type;
-  return {
+  const fieldOf = (pointer: number, name: string): Layout['Fields'][number] | undefined =>
+    layoutOf(layoutOf(pointer).Element).Fields.find(({ Name }) => Name === name);
+  const offsetOf = (name: string, pointer = type): number => fieldOf(pointer, name)?.Offset ?? NaN;
+  const queued = fieldOf(type, 'waiting')?.Type;
+  if (queued === undefined) return undefined;
+  const offsets = {
     list,
     id: offsetOf('goid'),
     registers: offsetOf('sched'),
@@ -196,4 +192,5 @@ function offsetsOf(program: string): Offsets {
     next: offsetOf('waitlink', queued),
     channel: offsetOf('c', queued),
   };
+  return Object.values(offsets).includes(NaN) ? undefined : offsets;
 }

@@ -182,7 +182,7 @@ export class Instance {
     this.#guarded(() => {
       try {
         machine.step();
-        this.#goroutines?.look(machine.words);
+        this.#goroutines?.record(machine.words);
       } finally {
         // The fields matter most after a panic.
         this.#showFields();

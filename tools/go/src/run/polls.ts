@@ -39,7 +39,7 @@ export class Polls {
       for (const wait of this.#step.isTimer ? woken : []) this.#count(wait);
       for (const wait of stopped) this.#sinceMs.set(wait, this.#step.nowMs);
     });
-    this.#goroutines.look(memory);
+    this.#goroutines.record(memory);
     if (this.#timers < this.#from + TIMERS.watched) return;
     this.#from = 2 * this.#timers;
     this.#goroutines = undefined;
