@@ -1,3 +1,4 @@
+import { sum } from '@lockstep/runs/points/credit';
 import { readdirSync, readFileSync } from 'node:fs';
 import { countsOf, timed, type Cost } from './measure.ts';
 
@@ -41,10 +42,6 @@ export async function sampled(command: string): Promise<Usage> {
   const sampler = new ProcessSampler();
   const { wall, cpu } = await timed(command, (pid) => (sampler.root = pid)).finally(() => sampler.stop());
   return { wall, cpu: Math.max(cpu, sampler.sample()), mib: sampler.mib };
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }
 
 /** A process may exit at any moment, and then has no files in `/proc`. */

@@ -1,3 +1,4 @@
+import { sum } from '@lockstep/runs/points/credit';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { REPO_ROOT, type LabInfo, type Row } from '@lockstep/test-harness/runner';
@@ -69,8 +70,4 @@ function helpMs(): number {
     return performance.now() - start;
   });
   return median(times);
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }

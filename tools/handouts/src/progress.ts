@@ -7,6 +7,7 @@
  *    code if it ran on that, and otherwise from the code that it last ran on.
  */
 import type { CourseTerms } from '@lockstep/runner';
+import { sum } from '@lockstep/runs/points/credit';
 import { deductionsInCourse, type Deduction } from '@lockstep/runs/points/deductions';
 import { includesStep } from './steps.ts';
 import {
@@ -318,8 +319,4 @@ function scoresOf(
 
 function idsOf(items: readonly { readonly id: string }[]): string[] {
   return items.map(({ id }) => id);
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0);
 }
