@@ -114,7 +114,7 @@ function copyProgram(bundle: string, folder: string): void {
   if (index?.output !== output) throw new Error(`a source of ${output} changed during the build. Try again.`);
   const sources = Object.keys(index.inputs)
     .map((input) => input.replaceAll('\\', '/'))
-    .filter((input) => !/^(test-harness|tools)\/|node_modules\//.test(input));
+    .filter((input) => !/^(test-harness|tools)\/|(^|\/)node_modules\//.test(input));
   writeWhole(join(folder, basename(indexFile)), JSON.stringify({ inputs: {}, output, sources }), {
     isScratch: true,
   });

@@ -13,7 +13,8 @@ export interface OddMachine {
 }
 
 /** Folder names that mean something inside the clone. Above it, they must mean nothing. */
-const OUR_NAMES = 'dist/starter/fixtures/test/tools/libs/raft/src/work/labs';
+const OUR_NAMES =
+  'old_node_modules/node_modules_old/dist/starter/fixtures/test/tools/libs/raft/src/work/labs';
 
 /** Sets up an odd machine, until the test ends. */
 export function oddMachine(): OddMachine {

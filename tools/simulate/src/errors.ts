@@ -3,7 +3,8 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 /** Node and test runners use the machine on behalf of `console.log`, assertions and stack traces. */
 export const TOOLING =
-  /(^|[( ])node:|node_modules[\\/](@?vitest|vite(-node)?|tsx|@?jest[a-z-]*|(@cspotcode[\\/])?source-map-support)[\\/]/;
+  /(^|[( ])node:|[\\/]node_modules[\\/](@?vitest|vite(-node)?|tsx|@?jest[a-z-]*|(@cspotcode[\\/])?source-map-support)[\\/]/;
+const IN_A_LIBRARY = /[\\/]node_modules[\\/]/;
 const INSTALLED_HARNESS = /[\\/]node_modules[\\/](lockstep|chai|expect)[\\/]/;
 /** The harness in a clone, as URLs and as paths. They're whole, because a user's project may have a `libs/api` too. */
 const HARNESS_SOURCES: readonly string[] = ['test-harness/simulator', 'libs/api', 'tools/simulate']
@@ -44,7 +45,5 @@ export function mistakeIn(error: unknown): string | undefined {
   if ('matcherResult' in Object(error)) return 'AssertionError';
   if (!SOMETIMES_A_MISTAKE.test(name)) return ALWAYS_A_MISTAKE.exec(name)?.[0];
   const [thrower = ''] = framesOf(error);
-  return FROM_AN_OPERATOR.test(message) || !isUsers(thrower) || thrower.includes('node_modules')
-    ? name
-    : undefined;
+  return FROM_AN_OPERATOR.test(message) || !isUsers(thrower) || IN_A_LIBRARY.test(thrower) ? name : undefined;
 }

@@ -9,7 +9,7 @@ const SETTLED_MS = 2000;
 const DAY_MS = 24 * 3_600_000;
 
 /** Matches a file of an installed package, and captures the package's folder. */
-const INSTALLED = /^(.*node_modules\/(?:@[^/]+\/)?[^/]+)\/.*$/;
+const INSTALLED = /^((?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+)\/.*$/;
 
 /** Finds the cached output, if it's still up to date. */
 export function keptOutput(root, indexFile) {

@@ -9,7 +9,7 @@ declare const programSourceMap: (() => string) | undefined;
 const FRAME = /\.cjs:(\d+):(\d+)\)?$/;
 
 /** Matches the sources of Lockstep and its packages. */
-const OURS = /^(libs|labs)\/|^(test-harness|tools)\/([^/]+\/)?src\/|node_modules\/|^<program>$/;
+const OURS = /^(libs|labs)\/|^(test-harness|tools)\/([^/]+\/)?src\/|(^|\/)node_modules\/|^<program>$/;
 
 let map: SourceMap | undefined;
 
