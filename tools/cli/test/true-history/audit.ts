@@ -78,6 +78,9 @@ export class Audit {
     // No file shows what a student uploaded between the last download and leaving.
     const seenAt = this.#folder.seenAt(assignment);
     if (isAway(work.student, now) || isAway(work.student, seenAt)) return this.graded.get(work);
+    // A download has nothing of a reopened attempt, so only the list or an earlier download shows its upload.
+    if (isReopened(work, workAt))
+      return countingUpload(one, this.#folder.listAt(assignment), now) ?? this.graded.get(work);
     return countingUpload(one, seenAt, now);
   }
 

@@ -35,6 +35,9 @@ const RARE = {
   3193: 'punctual code is put back over a late upload',
   3278: 'a student returns to the class with a broken upload',
   9086: 'code without a time is put back over a late upload',
+  20156: 'the work changes between a new override and its first grading',
+  20375: 'only a reopened attempt had an upload',
+  20941: 'work arrives between a new override and its first grading',
   3650: 'a broken upload follows a reopened attempt',
 };
 

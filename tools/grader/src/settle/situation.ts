@@ -38,7 +38,7 @@ export function overrideStatesOf(
   return targets.flatMap((target) => {
     const [scored, before] = [scoredIn(row, target), earlier && scoredIn(earlier, target)];
     if (scored?.override === undefined) return [];
-    const labs = row.labs.filter(({ lab }) => ['total', lab].includes(target));
+    const labs = labsIn(row, target);
     const now = {
       earnedPercent: percentOf(scored.override.earned, scored),
       work: workOf({ ...row, labs }),
@@ -50,10 +50,20 @@ export function overrideStatesOf(
       return { target, scored, given, now };
     }
     if (before?.override === undefined || percentGiven(before) !== percentGiven(scored))
-      return { target, scored, given: now, now };
+      return { target, scored, given: lastShown(target, earlier, now), now };
     const last = { ...now, earnedPercent: percentOf(before.override.earned, before) };
     return { target, scored, given: recorded ?? last, now };
   });
+}
+
+/** A new override may answer the last grading, which is all that the teacher has seen of the work. */
+function lastShown(target: string, earlier: SubmissionResult | undefined, now: Situation): Situation {
+  const before = earlier && scoredIn(earlier, target);
+  if (earlier === undefined || before === undefined) return now;
+  const labs = labsIn(earlier, target);
+  const work = workOf({ ...earlier, labs });
+  if (work === now.work) return now;
+  return { ...now, work, earnedPercent: percentOf(before.override?.earned ?? before.points, before) };
 }
 
 /** Returns what a row records. It remembers a removed override, because an old copy of the list may bring it back. */
@@ -91,6 +101,10 @@ function isVerdict({ scored, given, now }: OverrideState): boolean {
   const isSanction = scored.points === 0 && given.earnedPercent > 0;
   const isFull = percentGiven(scored) >= Math.max(100, now.earnedPercent);
   return given.work === now.work && (isSanction || isFull);
+}
+
+function labsIn({ labs }: SubmissionResult, target: string): SubmissionResult['labs'] {
+  return labs.filter(({ lab }) => ['total', lab].includes(target));
 }
 
 function scoredIn(row: SubmissionResult, target: string): Scored | undefined {
