@@ -406,7 +406,7 @@ export const resultsSchema = z.strictObject({
     .array(score)
     .exactOptional()
     .describe(
-      'The last row of each student who had work and has left the class, without its tests. It counts if they ' +
+      'The last row of each student who has left the class, without its tests. It counts if they ' +
         'return. No export has it.',
     ),
   similarity: z

@@ -32,11 +32,10 @@ export function earnedIn(row: SubmissionResult, lab: LabResult): number {
   return roundPoints((lab.points - manualPointsOf(lab)) * ((lab.late ?? row.late)?.factor ?? 1));
 }
 
-/** Keeps the last row of each student who had work, and whom the new results lack. */
+/** Keeps the last row of each student whom the new results lack. */
 export function withLeavers(results: Results, before: Results): Results {
   const members = studentsOf(results).map(({ student }) => student);
   const leavers = studentsOf({ submissions: [...before.submissions, ...(before.leavers ?? [])] })
-    .filter(({ row }) => settledWorkOf(row) !== undefined)
     .filter(({ student }) => !members.some((one) => one.id === student.id || isSamePerson(one, student)))
     .map(({ student, row }) => ({
       ...withoutDetails(row),
