@@ -1,39 +1,68 @@
 import { describe, expect, test } from 'vitest';
-import { canProduce, missingTexts, unusedKeys } from '../src/translations/dictionaries.ts';
-import { literalsIn } from '../src/translations/literals.ts';
+import { checkDictionaries, type Dictionary } from '../src/translations/dictionaries.ts';
 import { checkTables } from '../src/translations/tables.ts';
+import { sourceTexts } from '../src/translations/texts.ts';
 import { accepted, outdated } from '../src/translations/versions.ts';
 
-describe('the texts that need a translation', () => {
+const ERRORS = `
+  class UsageError extends MessageError {}
+  class BrokenWork extends UsageError {}
+  class Refusal extends MessageError { constructor(code: string, text: Text) { super(text); } }`;
+
+function problemsOf(source: string, entries: Dictionary['entries'] = {}, path = 'a.ts'): string[] {
+  const { texts, untagged } = sourceTexts(new Map(Object.entries({ [path]: source, 'errors.ts': ERRORS })));
+  return [...untagged, ...checkDictionaries(texts, [{ path: 'zh.json', kind: 'program', entries }])];
+}
+
+describe('the texts that need a key', () => {
   test.each([
-    ['said(io, `The page is ${path}`)', ['The page is {1}']],
-    ["new UsageError(`${a} is ` + `no ${b}: ` + c + '.')", ['{1} is no {2}: {3}.']],
-    ["said(io, isOne ? 'one' : 'many')", ['one', 'many']],
-    ["say('seed {1}', 'x')", ['seed {1}']],
-    ["join(root, 'labs')", []],
+    ['const text = msg`The page is\n  ${path}`', ['The page is {1}']],
+    ["localize(io, isOne ? 'one' : 'many')", ['one', 'many']],
+    ["new BrokenWork('new'); say('new')", ['new']],
+    ["new Refusal('refused-file', 'Too large.')", ['Too large.']],
+    ['msg`${file}: ${problem}`', []],
+    ["say('an id', values)", []],
+    ["join(root, 'labs'); new Error(`Lost ${id}`)", []],
   ])('in %s are %j', (source, texts) => {
-    const found = literalsIn('a.ts', source).filter(({ isTranslated }) => isTranslated);
-    expect(found.map(({ text }) => text)).toEqual(texts);
+    expect(problemsOf(source)).toEqual(texts.map((text) => `missing    a.ts:1  "${text}"`));
   });
 
-  test('are listed once each if the dictionary lacks them', () => {
-    const texts = ['known', 'new', 'new', '{1}: {2}'].map((text) => ({
-      text,
-      place: 'a.ts:1',
-      dictionary: 'program' as const,
-    }));
-    expect(missingTexts(texts, (text) => text === 'known')).toEqual(['missing    a.ts:1  "new"']);
-  });
-
-  test('may be translated with their parts filled in', () => {
-    expect(canProduce('Seen in {1}{2}.', 'Seen in {1} at {2}.')).toBe(true);
-    expect(canProduce('Seen in {1} (once).', 'Seen in {1} once.')).toBe(false);
+  test('are looked up in their own kind of dictionary', () => {
+    expect(problemsOf("localize(io, 'test')", { test: '测试' })).toEqual([]);
+    expect(problemsOf("pluralize(2, 'test')", { test: '测试' })).toEqual(['missing    a.ts:1  "test"']);
+    expect(problemsOf("say('seed {1}', seed)", { 'seed {1}': '种子 {1}' }, 'tools/site/a.ts')).toEqual([
+      'missing    tools/site/a.ts:1  "seed {1}"',
+    ]);
   });
 });
 
-test("a key is left over if the strings in the code can't produce it", () => {
-  const keys = ['{1} tests passed, with {2}.', 'Mend {1}.'];
-  expect(unusedKeys(keys, ['{1} passed, with {2}.', 'test', 'Fix {1}.'])).toEqual(['Mend {1}.']);
+test.each([
+  'localize(io, `Wrote ${path}`)',
+  'localize(io, verb + path)',
+  "new BrokenWork('Too ' + 'large.')",
+  "new Refusal('refused-file', isOne ? `Lost ${id}` : '')",
+])('%s is refused for its lack of a tag', (source) => {
+  expect(problemsOf(source)).toEqual(['untagged   a.ts:1  Write it as one msg template.']);
+});
+
+test('a key is left over unless a message or a fixed text is exactly that key', () => {
+  const source = "[msg`Wrote ${path}`, 'Done.', `Read ${path}`]";
+  const entries = {
+    'Wrote {1}': '已写入 {=1}',
+    'Done.': '完成。',
+    'Read {1}': '已读取 {1}',
+    Wrote: '已写入',
+  };
+  expect(problemsOf(source, entries)).toEqual([
+    'left over  zh.json  "Read {1}"',
+    'left over  zh.json  "Wrote"',
+  ]);
+});
+
+test.each(['{1}', '{1} {2} {3}'])('the translation "%s" has the wrong placeholders', (translation) => {
+  expect(problemsOf('msg`${a} of ${b}`', { '{1} of {2}': translation })).toEqual([
+    'outdated   zh.json  "{1} of {2}"  The translation has other placeholders.',
+  ]);
 });
 
 test('a table is checked for missing ids, unknown ids and unknown placeholders', () => {

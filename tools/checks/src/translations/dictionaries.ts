@@ -1,54 +1,47 @@
-import type { Text } from './texts.ts';
+import type { EnglishText } from './texts.ts';
 
-/** Looks up a text in one of the dictionaries. */
-export type IsTranslated = (text: string, dictionary: Exclude<Text['dictionary'], 'none'>) => boolean;
+/** A JSON file of translations, keyed by the English. */
+export interface Dictionary {
+  readonly path: string;
+  readonly kind: EnglishText['dictionary'];
+  readonly entries: Readonly<Record<string, string>>;
+}
 
-const PLACEHOLDER = /\{\d+\}/;
+/**
+ * Compares the English texts with the dictionaries. A required text with words needs exactly its key, each key needs
+ * a text, and a translation has its key's placeholders.
+ */
+export function checkDictionaries(
+  texts: readonly EnglishText[],
+  dictionaries: readonly Dictionary[],
+): string[] {
+  return [...missingTexts(texts, dictionaries), ...dictionaries.flatMap((one) => checkKeys(one, texts))];
+}
 
-/** Lists the user-facing texts that have no translation, without duplicates. */
-export function missingTexts(texts: readonly Text[], isTranslated: IsTranslated): string[] {
-  const missing = texts.filter(
-    ({ text, dictionary }) =>
-      dictionary !== 'none' && /[a-z]{2}/i.test(text) && !isTranslated(text, dictionary),
-  );
+function missingTexts(texts: readonly EnglishText[], dictionaries: readonly Dictionary[]): string[] {
+  const hasKey = ({ text, dictionary }: EnglishText): boolean =>
+    dictionaries.some(({ kind, entries }) => kind === dictionary && Object.hasOwn(entries, text));
+  const missing = texts.filter((one) => one.isRequired && /[a-z]{2}/i.test(one.text) && !hasKey(one));
   return [...new Map(missing.map(({ text, place }) => [text, place]))].map(
     ([text, place]) => `missing    ${place}  ${JSON.stringify(text)}`,
   );
 }
 
-/**
- * Reports whether a template can produce `key`. A placeholder may stand for any text, including part of a sentence.
- */
-export function canProduce(template: string, key: string): boolean {
-  const pieces = template.split(PLACEHOLDER).map((piece) => piece.replace(/[^\w ]/g, (c) => `\\${c}`));
-  return new RegExp(`^${pieces.join('.*')}$`, 's').test(key);
+/** These translations leave out the lab's name, because it's in English and the table's column is narrow. */
+const SHORTENED = new Set(['not implemented: {1} part 0: {2}', 'not implemented: {1} part {2}: {3}']);
+
+function checkKeys({ path, entries }: Dictionary, texts: readonly EnglishText[]): string[] {
+  const english = new Set(texts.map(({ text }) => text));
+  return Object.entries(entries).flatMap(([key, translation]) => {
+    const entry = `${path}  ${JSON.stringify(key)}`;
+    if (!english.has(key)) return [`left over  ${entry}`];
+    const isSame = placeholdersIn(key).symmetricDifference(placeholdersIn(translation)).size === 0;
+    return isSame || SHORTENED.has(key)
+      ? []
+      : [`outdated   ${entry}  The translation has other placeholders.`];
+  });
 }
 
-/**
- * Lists the keys of a dictionary that no English text can produce. Code often builds a sentence from several strings,
- * so a key counts as used if it can be assembled from them.
- */
-export function unusedKeys(keys: readonly string[], texts: readonly string[]): string[] {
-  const all = texts.join('\n');
-  const pieces = new Set(texts.flatMap((text) => text.split(PLACEHOLDER)).map(bare));
-  const isUsed = (part: string): boolean => all.includes(bare(part)) || isAssembled(bare(part), pieces);
-  return keys.filter((key) => !key.split(PLACEHOLDER).every(isUsed));
-}
-
-/** Strips the spaces and punctuation that code adds when it joins strings. */
-function bare(text: string): string {
-  return text.replace(/^\W+|\W+$/g, '');
-}
-
-/** Reports whether `text` can be built from the given pieces, in singular or plural form. */
-function isAssembled(text: string, pieces: ReadonlySet<string>): boolean {
-  const starts = [0];
-  for (const { index, 0: gap } of text.matchAll(/\W+|$/g)) {
-    const fits = starts.some((start) => {
-      const piece = text.slice(start, index);
-      return pieces.has(piece) || pieces.has(piece.replace(/s$/, '')) || /^\d+$/.test(piece);
-    });
-    if (fits) starts.push(index + gap.length);
-  }
-  return starts.at(-1) === text.length;
+function placeholdersIn(text: string): Set<string | undefined> {
+  return new Set(text.matchAll(/\{=?(\d+)\}/g).map(([, number]) => number));
 }

@@ -3,51 +3,47 @@
  * any. After updating a translation, record that with `npm run translations -- --accept NAME`. The start of a name is
  * enough, and `--accept` alone records all.
  */
-import { pageWords, translate } from '@lockstep/cli/language/translate';
 import { CHINESE } from '@lockstep/cli/language/zh-cn';
 import { writeWhole } from '@lockstep/files';
 import { existsSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { checkText, documentsIn } from '../documents.ts';
 import { filesIn, ROOT } from '../files.ts';
-import { canProduce, missingTexts, unusedKeys } from './dictionaries.ts';
-import { literalsIn } from './literals.ts';
+import { checkDictionaries, type Dictionary } from './dictionaries.ts';
 import { checkTranslations, originalOf } from './pages.ts';
 import { checkShortCourseComments } from './short-course-comments.ts';
 import { checkTables, englishTables, sentencesOf } from './tables.ts';
-import { englishTexts } from './texts.ts';
+import { definedTexts, readSources, sourceTexts } from './texts.ts';
 import { accepted, outdated, type Versions } from './versions.ts';
 
 const LANGUAGE = 'zh-CN';
 const DICTIONARIES = join(ROOT, 'tools/cli/src/language/zh-cn');
 const VERSIONS = join(import.meta.dirname, `${LANGUAGE}.json`);
-/** Commander's own messages are in the dictionaries, too. */
-const COMMANDER = join(ROOT, 'node_modules/commander/lib');
+/** The dictionaries that aren't for the program's texts. */
+const KINDS: Readonly<Record<string, Dictionary['kind']>> = {
+  'counted.json': 'noun',
+  'lessons.json': 'lesson',
+  'page.json': 'page',
+  'site.json': 'page',
+};
 
 const read = (path: string): string => readFileSync(path, 'utf8');
 const nameOf = (path: string): string => relative(ROOT, path).replaceAll('\\', '/');
 
-async function checkDictionaries(): Promise<string[]> {
-  const texts = await englishTexts(ROOT);
-  const commander = filesIn(COMMANDER).flatMap((path) => literalsIn(path, read(path)));
-  const english = [...texts, ...commander].map(({ text }) => text.replace(/^error: /, ''));
-  const missing = missingTexts(texts, (text, dictionary) => {
-    if (dictionary === 'lesson') return Object.hasOwn(CHINESE.lessons ?? {}, text);
-    if (dictionary === 'page')
-      return [pageWords(LANGUAGE), CHINESE.site].some((words) => Object.hasOwn(words, text));
-    if (CHINESE.texts.has(text)) return true;
-    if (dictionary === 'comment') return false;
-    return translate(text, LANGUAGE) !== text || CHINESE.sentences.some(([key]) => canProduce(text, key));
-  });
-  const leftOver = filesIn(DICTIONARIES)
+function readDictionaries(): Dictionary[] {
+  return filesIn(DICTIONARIES)
     .filter((path) => path.endsWith('.json'))
-    .flatMap((path) =>
-      unusedKeys(Object.keys(JSON.parse(read(path)) as object), english).map(
-        (key) => `left over  ${nameOf(path)}  ${JSON.stringify(key)}`,
-      ),
-    );
-  return [...missing, ...leftOver];
+    .map((path) => ({
+      path: nameOf(path),
+      kind: KINDS[basename(path)] ?? 'program',
+      entries: JSON.parse(read(path)) as Dictionary['entries'],
+    }));
+}
+
+async function checkTexts(): Promise<string[]> {
+  const { texts, untagged } = sourceTexts(readSources(ROOT));
+  return [...untagged, ...checkDictionaries([...texts, ...(await definedTexts(ROOT))], readDictionaries())];
 }
 
 const { values, positionals } = parseArgs({
@@ -72,7 +68,7 @@ if (values.accept === true) {
 } else {
   const problems = [
     ...checkTables(tables, CHINESE.tables),
-    ...(await checkDictionaries()),
+    ...(await checkTexts()),
     ...checkShortCourseComments(ROOT),
     ...[...pages.flatMap((path) => checkText(ROOT, path)), ...checkTranslations(ROOT, pages)].map(
       (problem) => `outdated   ${problem}`,
