@@ -29,7 +29,7 @@ export function parseFailure(text: string, name = 'The file'): Failure {
     throw new NotAFailureFile(msg`${name} is not a failure file.`);
   if (version !== FAILURE_VERSION) {
     throw new NotAFailureFile(
-      `${name} has version "${cut(version, MAX_NAME)}", but this release reads ${FAILURE_VERSION}.`,
+      msg`${name} has version "${cut(version, MAX_NAME)}", but this release reads ${FAILURE_VERSION}.`,
     );
   }
   const result = upgradeFailure(json as object);
@@ -37,6 +37,6 @@ export function parseFailure(text: string, name = 'The file'): Failure {
   const issue = result.error.issues[0];
   const path = issue?.path.join('.') ?? '';
   throw new NotAFailureFile(
-    `${name} is damaged at "${cut(path, MAX_NAME)}": ${cut(issue?.message ?? 'unknown', MAX_NAME)}.`,
+    msg`${name} is damaged at "${cut(path, MAX_NAME)}": ${cut(issue?.message ?? 'unknown', MAX_NAME)}.`,
   );
 }

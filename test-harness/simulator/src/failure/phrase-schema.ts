@@ -6,7 +6,7 @@ import { isPhrase, MAX_DEPTH, MAX_NAME, MAX_TEXT } from '../trace/bounded.ts';
 export function phraseSchemaOf(depth: number): z.ZodType<Phrase> {
   return z
     .strictObject({
-      id: z.string().max(MAX_NAME).describe("The message's id in the translation tables."),
+      id: z.string().max(MAX_TEXT).describe("The message's id in the translation tables."),
       values: z
         .record(z.string(), z.unknown())
         .refine((values) => isValue(Object.values(values), depth))
@@ -30,7 +30,7 @@ export const packedTextSchema: z.ZodType<Text> = z
 export const quickPhraseSchema = z.custom<Phrase>(
   (value) =>
     isPhrase(value) &&
-    value.id.length <= MAX_NAME &&
+    value.id.length <= MAX_TEXT &&
     !Array.isArray(value.values) &&
     isValue(value, MAX_DEPTH),
 );

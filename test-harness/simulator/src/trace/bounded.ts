@@ -55,7 +55,7 @@ export function cutPhrase(phrase: Phrase, cutText: (text: string) => string = cu
   const copyPhrase = ({ id, values }: Phrase, depth: number): Phrase => {
     const copy = { ...values };
     for (const name in copy) copy[name] = copyValue(copy[name], depth + 1);
-    return { id: cut(id, MAX_NAME), values: copy };
+    return { id: cut(id), values: copy };
   };
   // Labs aren't always type-checked, so a value may be anything.
   const copyValue = (value: unknown, depth: number): Value => {

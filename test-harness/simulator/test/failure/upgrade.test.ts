@@ -132,7 +132,7 @@ test('the quick check of phrases agrees with the schema', () => {
   const values = [{}, { a: 1, b: ['x'] }, { a: null }, { a: {} }, { a: 'x'.repeat(8001) }, [], null, 'x'];
   const phrases = [
     ...values.map((own) => ({ id: 'a', values: own })),
-    ...[200, 201].map((length) => ({ id: 'x'.repeat(length), values: {} })),
+    ...[8000, 8001].map((length) => ({ id: 'x'.repeat(length), values: {} })),
     ...[11, 12, 13].map(nested),
     { id: 'a', values: {}, more: 1 },
     { id: 1, values: {} },

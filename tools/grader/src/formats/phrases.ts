@@ -3,9 +3,9 @@
  * the phrase behind each. The table is made from the texts that are written, so it never reveals more than they do.
  */
 import { withPhrase, type Phrase, type Text } from '@lockstep/sentences';
+import { phraseSchema } from '@lockstep/test-harness/trace';
 
 import type { LabResult, Results, StoredResults, SubmissionResult } from './results.ts';
-import { textPhraseSchema } from './texts.ts';
 
 type Convert = (text: Text) => Text;
 
@@ -18,7 +18,7 @@ export function toStoredResults(results: Results): StoredResults {
   });
   // A text whose phrase is too large stays English, because the reader would reject the whole file.
   const phrases = [...table].flatMap(([text, sentence]) => {
-    const { data: phrase } = textPhraseSchema.safeParse(JSON.parse(JSON.stringify(sentence)));
+    const { data: phrase } = phraseSchema.safeParse(JSON.parse(JSON.stringify(sentence)));
     return phrase === undefined ? [] : { text, phrase };
   });
   return phrases.length === 0 ? english : { ...english, phrases };

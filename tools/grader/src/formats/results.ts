@@ -5,7 +5,7 @@ import {
   deductionSchema,
   raceCheckSchema,
 } from '@lockstep/runs';
-import type { Failure } from '@lockstep/test-harness/trace';
+import { phraseSchema, type Failure } from '@lockstep/test-harness/trace';
 import * as z from 'zod';
 import { commitRuleSchema, commitSchema } from './commit.ts';
 import { coverageSchema } from './coverage.ts';
@@ -13,7 +13,7 @@ import { holdSchema } from './holds.ts';
 import { needSchema, settledWorkSchema } from './settled-work.ts';
 import { recordedTermsSchema } from './terms.ts';
 import { testFailureSchema } from './test-failure.ts';
-import { textPhraseSchema, textSchema } from './texts.ts';
+import { textSchema } from './texts.ts';
 
 /** The version of `results.json`. It changes when an old reader would misread the new format. */
 export const RESULTS_VERSION = 'lockstep-results/2';
@@ -385,7 +385,7 @@ export const resultsSchema = z.strictObject({
     .array(
       z.strictObject({
         text: z.string().describe('A reason, a note or another text of this file.'),
-        phrase: textPhraseSchema,
+        phrase: phraseSchema,
       }),
     )
     .exactOptional()

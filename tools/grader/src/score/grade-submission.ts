@@ -1,4 +1,12 @@
-import { joinTexts, msg, Sentence, textOfError, withPhrase, type Text } from '@lockstep/sentences';
+import {
+  distinctTexts,
+  joinTexts,
+  msg,
+  Sentence,
+  textOfError,
+  withPhrase,
+  type Text,
+} from '@lockstep/sentences';
 import {
   findCeiling,
   adaptLabToDialect,
@@ -35,7 +43,6 @@ import { withRaces } from './grade-races.ts';
 import { scoreSearch } from './grade-search.ts';
 import { describeTests } from './describe-grading.ts';
 import { hold, type Hold } from '../formats/holds.ts';
-import { distinctTexts } from '../formats/texts.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
 import { claim } from '../formats/claims.ts';
 import { doubtOnDeadline } from '../reconcile/evidence.ts';

@@ -1,6 +1,6 @@
 /* The teacher's list of held grades, which the terminal and the report both show. */
 import { shortPoints } from '@lockstep/runs';
-import { msg, type Text } from '@lockstep/sentences';
+import { distinctTexts, msg, type Text } from '@lockstep/sentences';
 import {
   HOLD_REASONS,
   isAboutOwner,
@@ -11,7 +11,6 @@ import {
 } from '../formats/holds.ts';
 import { isSameRow } from '../formats/merge-rows.ts';
 import type { SubmissionResult } from '../formats/results.ts';
-import { distinctTexts } from '../formats/texts.ts';
 import { isPlainlyMissing } from './missing-work.ts';
 
 /** Held grades that the same step settles. */

@@ -1,4 +1,4 @@
-import { msg, type Text } from '@lockstep/sentences';
+import { distinctTexts, msg, type Text } from '@lockstep/sentences';
 import { deduct, roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { doubtOnDraft, doubtUntil } from '../reconcile/evidence.ts';
 import { handedInMs } from '../reconcile/handed-in.ts';
@@ -9,7 +9,6 @@ import type { Override } from '../read/lists/overrides.ts';
 import { hold, type Hold } from '../formats/holds.ts';
 import { isSamePerson } from '../read/lists/term-days.ts';
 import type { LabResult, SubmissionResult, TestResult } from '../formats/results.ts';
-import { distinctTexts } from '../formats/texts.ts';
 import type { SettledWork } from '../formats/settled-work.ts';
 import { answerDoubts, type Accepted } from './accept.ts';
 import { applyCeiling } from './apply-ceiling.ts';

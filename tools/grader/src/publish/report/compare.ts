@@ -1,9 +1,9 @@
-import { msg, type Text } from '@lockstep/sentences';
+import { distinctTexts, msg, type Text } from '@lockstep/sentences';
 import { byName, DATA_RACE, shortPoints, sum } from '@lockstep/runs';
 import { headline } from '@lockstep/test-harness/trace';
 import { isSameRow } from '../../formats/merge-rows.ts';
 import type { LabResult, Results, SubmissionResult, TestResult } from '../../formats/results.ts';
-import { distinctTexts, firstLine } from '../../formats/texts.ts';
+import { firstLine } from '../../formats/texts.ts';
 import { lateLabel } from '../../time/late.ts';
 import { formatPoints } from './language.ts';
 

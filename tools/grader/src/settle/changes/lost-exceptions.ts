@@ -1,5 +1,5 @@
 /* Finds the overrides and extensions that a class was graded with, and that today's lists lack. */
-import { msg, type Text } from '@lockstep/sentences';
+import { distinctTexts, msg, type Text } from '@lockstep/sentences';
 import { shortPoints } from '@lockstep/runs';
 import { linesAbout, listDigests } from '../../reconcile/list-digests.ts';
 import { fullName } from '../../formats/row-names.ts';
@@ -7,7 +7,6 @@ import type { Grading } from '../../read/grading.ts';
 import type { Override } from '../../read/lists/overrides.ts';
 import { hasUnknownSection } from '../../read/lists/sections.ts';
 import type { SubmissionResult } from '../../formats/results.ts';
-import { distinctTexts } from '../../formats/texts.ts';
 import type { RosterEntry } from '../../formats/roster-entry.ts';
 import { deadlineOf, lateness, timeLate, type Lateness } from '../../time/late.ts';
 import { parseDateTime } from '../../time/date-times.ts';
