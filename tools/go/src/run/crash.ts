@@ -1,17 +1,20 @@
 import type { Sentence } from '@lockstep/sentences';
-import { Exit, Fatal, type Machine } from './machine.ts';
+import { EndlessLoop, Exit, Fatal, type Machine } from './machine.ts';
 import { fromBytes, MEMORY_MIB } from './protocol.ts';
 import { ownFrames } from './stacks.ts';
 import { say } from './words.ts';
 
 const [MAX_LINES, MAX_CHARACTERS] = [100, 2000];
 
+/** Why and where a program has ended. */
+export type Crash = [error: string, frames: string[], isEndless?: boolean];
+
 /**
  * Says why and where a program has ended. Throws the error again if the program isn't at fault.
  *
  * @param trace the stack trace that a hook reported last.
  */
-export function crashOf(error: unknown, machine: Machine, trace: string): [error: string, frames: string[]] {
+export function crashOf(error: unknown, machine: Machine, trace: string): Crash {
   if (error instanceof Fatal) return [error.message, error.frames];
   const printed = fromBytes(machine.printed);
   const share = machine.size / (MEMORY_MIB * 2 ** 20);
@@ -24,7 +27,11 @@ export function crashOf(error: unknown, machine: Machine, trace: string): [error
   }
   if (error instanceof Exit) {
     const last = printed.trimEnd().split('\n').at(-1) ?? '';
-    return [`${error.message}${last === '' ? '' : `: ${last}`}`, ownFrames(trace)];
+    return [
+      `${error.message}${last === '' ? '' : `: ${last}`}`,
+      ownFrames(trace),
+      error instanceof EndlessLoop,
+    ];
   }
   // Go's runtime may lack the memory to print its report.
   if ((error as Error).name === 'RuntimeError' && share > 0.9) return ['fatal error: out of memory', []];

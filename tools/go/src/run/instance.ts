@@ -6,12 +6,12 @@ import { mayPause } from '../pauses/control.ts';
 import { watchRaces } from '../races/check.ts';
 import { concurrentMapCrash } from '../races/concurrent-map.ts';
 import type { RaceWatcher } from '../races/watcher.ts';
-import { crashOf, doubtOnCrash, lastPrintsOf } from './crash.ts';
+import { crashOf, doubtOnCrash, lastPrintsOf, type Crash } from './crash.ts';
 import { raiseDoubt } from './doubts.ts';
 import { Fields } from './fields.ts';
 import { Goroutines } from './goroutines.ts';
 import { Locks } from './locks.ts';
-import { ENDLESS, Exit, Fatal, Machine, type Owner } from './machine.ts';
+import { EndlessLoop, Exit, Fatal, Machine, type Owner } from './machine.ts';
 import { Marks } from './marks.ts';
 import { addOwnFiles, startVariables } from './own-files.ts';
 import { Polls } from './polls.ts';
@@ -29,11 +29,11 @@ export type Recording = Pick<
 export interface InstanceOwner extends Omit<Owner, 'random'> {
   /** Called after each step that the program survives. */
   stepped?(): void;
-  crashed(error: string, frames: readonly string[]): void;
+  crashed(error: string, frames: readonly string[], isEndless?: boolean): void;
 }
 
 /** Lets time pass for a detached program, and gives it inputs. Returns why and where it has ended, if it has. */
-export type DetachedStep = (ms: number, inputs: readonly Packet[]) => ReturnType<typeof crashOf> | undefined;
+export type DetachedStep = (ms: number, inputs: readonly Packet[]) => Crash | undefined;
 
 /**
  * After a step that only fires a timer and has no output, timers are due no sooner than this. Goroutines that poll then
@@ -247,7 +247,7 @@ export class Instance {
     if (output.kind === 'text') this.#stacks = output.text;
     if (!this.isStopped) this.#print();
     if ('trace' in output) this.#exitTrace = output.trace;
-    if (output.kind === 'endless') throw new Exit(ENDLESS);
+    if (output.kind === 'endless') throw new EndlessLoop();
     if (output.kind === 'concurrent map') throw new Fatal(...concurrentMapCrash(output));
     if (output.kind === 'flood')
       throw new Exit(`fatal error: out of memory, with ${output.goroutines} goroutines that haven't ended`);

@@ -5,7 +5,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { ScriptWorld } from '@lockstep/test-harness/suite';
 import { withOverriddenMembers, withStack, type GoRun } from './judging.ts';
-import { ENDLESS } from './machine.ts';
 import { INPUT } from './protocol.ts';
 import type { GoServer } from './server.ts';
 import { DEADLOCK_MS } from './watchdog.ts';
@@ -108,8 +107,8 @@ function kill(
     crash = step(nextMs, lost.map(INPUT.noReply));
   }
   if (crash === undefined) return undefined;
-  const [error, frames] = crash;
+  const [error, frames, isEndless = false] = crash;
   // MIT sets no limit on what a killed server wastes.
-  if (seen.hasReturned && (error.startsWith(ENDLESS) || error.includes('out of memory'))) return undefined;
+  if (seen.hasReturned && (isEndless || error.includes('out of memory'))) return undefined;
   return world.fail(withStack(broken('no crash/Kill', { node, error }, { kind: 'crash' }), frames));
 }

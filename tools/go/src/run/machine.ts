@@ -111,8 +111,12 @@ export class Fatal extends Exit {
   }
 }
 
-/** The message of an {@link Exit} when a step has used up its budget. */
-export const ENDLESS = 'endless loop: the code kept running without ever blocking';
+/** A step has used up its budget. */
+export class EndlessLoop extends Exit {
+  constructor() {
+    super('endless loop: the code kept running without ever blocking');
+  }
+}
 
 /** What calls into the host cost, in loop iterations. See guest/bridge/budget.go. */
 const COST = { call: 500, clock: 20, fileByte: 1 / 4, outputByte: 1 / 64 };
@@ -263,7 +267,7 @@ export class Machine {
   #charge(cost: number): void {
     if (this.#meter === 0) return;
     const spent = this.words.getUint32(this.#meter, true) + cost;
-    if (spent > MAX_SPENT) throw new Exit(ENDLESS);
+    if (spent > MAX_SPENT) throw new EndlessLoop();
     this.#put(this.#meter, spent);
   }
 

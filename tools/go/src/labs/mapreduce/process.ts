@@ -2,7 +2,6 @@ import type { NodeId } from '@lockstep/api';
 import { asWork, type BootContext, type Sentence } from '@lockstep/test-harness/suite';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { Instance } from '../../run/instance.ts';
-import { ENDLESS } from '../../run/machine.ts';
 import { INPUT, type Answer, type Output } from '../../run/protocol.ts';
 import { parseSolutionLocation } from '../../run/symbols.ts';
 import { Calls } from './calls.ts';
@@ -65,7 +64,7 @@ export class Process {
       // An init function can't wait.
       gate: (operation, perform) => (this.go.hasStarted ? this.#files.gate(operation, perform) : perform()),
       output: (output) => this.#output(output),
-      crashed: (error, frames) => this.#crashed(error, frames),
+      crashed: (...crash) => this.#crashed(...crash),
     });
   }
 
@@ -149,7 +148,7 @@ export class Process {
     return say(`before/${kind}`, { name: this.job.folder.nameOf(subject) });
   }
 
-  #crashed(error: string, frames: readonly string[]): void {
+  #crashed(error: string, frames: readonly string[], isEndless = false): void {
     this.panicFrames = frames;
     const lines = frames.flatMap((frame) =>
       parseSolutionLocation(frame.replace(/.*\((.*)\)$/, 'solution/$1')),
@@ -157,7 +156,7 @@ export class Process {
     const what = say('dies', { error });
     this.finish({ kind: 'exit', text: what, isSuspect: true }, lines);
     // MIT's tests survive a worker's panic. But these two are too expensive to repeat.
-    if (error.startsWith(ENDLESS) || /^fatal error: .*out of memory/.test(error))
+    if (isEndless || /^fatal error: .*out of memory/.test(error))
       this.job.abort(broken('no crash/process', { node: this.node, what }, { kind: 'crash' }), frames);
   }
 
