@@ -62,6 +62,8 @@ test.for([[B], [A, 'paxos/C/*']])('a course that skips a part has all tests of p
 });
 
 test('the teacher gets a note only if tests have moved', () => {
-  expect(noteOnMoved(plan({ tests: [A] }))).toEqual([expect.stringMatching(/with part B.*A\/rivals/)]);
+  expect(noteOnMoved(plan({ tests: [A] })).map(String)).toEqual([
+    expect.stringMatching(/with part B.*A\/rivals/),
+  ]);
   expect(noteOnMoved(plan({ tests: [A, B] }))).toEqual([]);
 });

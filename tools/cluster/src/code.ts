@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { createRequire } from 'node:module';
 import type { DynamoFactory, KvImplementation, RaftFactory, ShardKvImplementation } from '@lockstep/api';
 import { loadCode } from '@lockstep/host';
@@ -41,6 +42,6 @@ export function loadShardKv(path: string): ShardKvImplementation {
   const names = ['controller', 'administrator', 'server', 'clerk'] as const;
   if (names.every((name) => typeof shardkv[name] === 'function')) return shardkv as ShardKvImplementation;
   throw new ClusterRefused(
-    `The default export of shardkv.ts must be an object with the functions ${names.join(', ')}.`,
+    msg`The default export of shardkv.ts must be an object with the functions ${names.join(', ')}.`,
   );
 }

@@ -132,7 +132,7 @@ async function checkManifest(
   const stored = await readManifest(file);
   const elsewhere = 'For an empty cluster, choose another folder with --data.';
   if (stored !== undefined && stored.version !== VERSION)
-    throw new ClusterRefused(`${join(folder, MANIFEST)} was written by another version. ${elsewhere}`);
+    throw new ClusterRefused(msg`${join(folder, MANIFEST)} was written by another version. ${elsewhere}`);
   const { manifest: found, isGuess } =
     stored === undefined
       ? { manifest: await inferManifest(path, wanted), isGuess: false }
@@ -140,9 +140,8 @@ async function checkManifest(
   const [before, now] = [describe(found), describe(wanted)];
   const differing = (Object.keys(before) as (keyof typeof before)[]).find((key) => before[key] !== now[key]);
   if (differing !== undefined) {
-    const message =
-      `${folder} was created with ${before[differing]}, not ${now[differing]}. Start it as before to keep its ` +
-      `data. ${adviceOn(differing, found)}${elsewhere}`;
+    const message = msg`${folder} was created with ${before[differing]}, not ${now[differing]}. Start it as
+      before to keep its data. ${adviceOn(differing, found)}${elsewhere}`;
     throw differing === 'code' ? new CodeMismatchError(message, found.code) : new ClusterRefused(message);
   }
   const { backups: needed = 0 } = found;
@@ -189,8 +188,9 @@ function adviceOn(change: keyof ClusterIdentity, { system, nodes }: ClusterIdent
     return 'Then change its groups with "redis-cli lockstep addgroup" or "redis-cli lockstep removegroup N". ';
   if (system === 'dynamo' || (system === 'shardkv' && change !== 'code'))
     return 'To make this change, stop the clients, and have them write their data to a new cluster. ';
-  const what = change === 'code' ? 'switch to another replicated log' : 'make this change';
-  return `To ${what}, stop the clients, take a backup, and restore it into new folders. `;
+  return change === 'code'
+    ? 'To switch to another replicated log, stop the clients, take a backup, and restore it into new folders. '
+    : 'To make this change, stop the clients, take a backup, and restore it into new folders. ';
 }
 
 async function readManifest(file: string): Promise<StoredManifest | undefined> {
@@ -204,7 +204,7 @@ async function readManifest(file: string): Promise<StoredManifest | undefined> {
     return JSON.parse(text) as StoredManifest;
   } catch {
     throw new ClusterRefused(
-      `${file} is damaged. Remove it if the data belongs to the cluster that you are starting.`,
+      msg`${file} is damaged. Remove it if the data belongs to the cluster that you are starting.`,
     );
   }
 }

@@ -69,7 +69,7 @@ async function takeLock(folder: string): Promise<DirectoryLock> {
     return await lockDirectory(resolve(folder));
   } catch (error) {
     if (error instanceof DiskError)
-      throw new ClusterRefused(`Another command is running the cluster in ${folder}: ${error.message}.`);
-    throw new ClusterRefused(`${folder} can't be created: ${messageOf(error)}.`);
+      throw new ClusterRefused(msg`Another command is running the cluster in ${folder}: ${error.message}.`);
+    throw new ClusterRefused(msg`${folder} can't be created: ${messageOf(error)}.`);
   }
 }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { isIPv4 } from 'node:net';
 import type { NodeId } from '@lockstep/api';
 import type { PeerAddress, PortAddress } from '@lockstep/host';
@@ -48,20 +49,20 @@ export function checkMachines({ node, peers, secret }: Machines): void {
   const unusable = names.find((name) => !NODE_NAME.test(name));
   if (unusable !== undefined)
     throw new ClusterRefused(
-      `"${unusable}" is not a valid node name: use up to 32 letters, digits, - and _.`,
+      msg`"${unusable}" is not a valid node name: use up to 32 letters, digits, - and _.`,
     );
   if (!names.includes(node))
-    throw new ClusterRefused(`${node} is not among the peers (${names.join(', ')}): add it to --peers.`);
+    throw new ClusterRefused(msg`${node} is not among the peers (${names.join(', ')}): add it to --peers.`);
   if (secret !== undefined && secret.length < MIN_SECRET_CHARACTERS)
     throw new ClusterRefused(
-      `The servers' secret has ${secret.length} characters, but needs at least ${MIN_SECRET_CHARACTERS}: ` +
-        'generate one with "openssl rand -hex 32".',
+      msg`The servers' secret has ${secret.length} characters, but needs at least ${MIN_SECRET_CHARACTERS}:
+        generate one with "openssl rand -hex 32".`,
     );
   const open = names.find((name) => !isLoopback(peers[name]?.host ?? ''));
   if (secret === undefined && open !== undefined)
     throw new ClusterRefused(
-      `Other machines can connect to ${open} at ${peers[open]?.host}, so the servers need a secret: pass ` +
-        '--secret-file.',
+      msg`Other machines can connect to ${open} at ${peers[open]?.host ?? ''}, so the servers need a secret: pass
+        --secret-file.`,
     );
 }
 
@@ -92,7 +93,7 @@ function moved(address: PortAddress | undefined, offset: number, node: string): 
   if (address === undefined) throw new RangeError(`there is no address for ${node}`);
   const port = address.port + offset;
   if (port > MAX_PORT)
-    throw new ClusterRefused(`${node} needs ports ${address.port} to ${port}: choose lower ones.`);
+    throw new ClusterRefused(msg`${node} needs ports ${address.port} to ${port}: choose lower ones.`);
   return { host: address.host, port };
 }
 

@@ -138,8 +138,8 @@ async function logProgram(): Promise<string> {
   } catch (error) {
     if (IS_CHECKOUT) throw error;
     throw new ClusterRefused(
-      'This copy of Lockstep can\'t run a bare log. Run a store on top of it, as in "run kv --with ' +
-        'raft=work/raft".',
+      msg`This copy of Lockstep can't run a bare log. Run a store on top of it, as in "run kv --with
+        raft=work/raft".`,
     );
   }
 }
@@ -155,7 +155,7 @@ const SPARE_GROUPS = 100;
 export async function runCluster(options: RunClusterOptions): Promise<ClusterOutcome> {
   const { system, servers, groups, code, listenAt, machines, maxBytes = DEFAULT_MAX_BYTES } = options;
   if (!(maxBytes >= MIB && maxBytes <= HIGHEST_MAX_BYTES))
-    throw new ClusterRefused(`--max-size must be between 1MiB and ${HIGHEST_MAX_BYTES / MIB}MiB.`);
+    throw new ClusterRefused(msg`--max-size must be between 1MiB and ${HIGHEST_MAX_BYTES / MIB}MiB.`);
   if (listenAt.password === undefined && !isLoopback(listenAt.host))
     throw new ClusterRefused(
       msg`Other machines can connect to ${listenAt.host}, so clients need a password: pass --password-file.`,

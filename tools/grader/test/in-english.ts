@@ -15,7 +15,10 @@ export function inEnglish<T>(value: T): English<T> {
 function convert(value: unknown): unknown {
   if (value instanceof Sentence) return String(value);
   if (Array.isArray(value)) return value.map(convert);
-  if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype) return value;
+  if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype)
+    return value;
   // A failure has its English in `message`.
-  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, key === 'phrase' ? one : convert(one)]));
+  return Object.fromEntries(
+    Object.entries(value).map(([key, one]) => [key, key === 'phrase' ? one : convert(one)]),
+  );
 }

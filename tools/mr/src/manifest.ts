@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeWhole } from '@lockstep/files';
@@ -29,7 +30,7 @@ export async function readManifest(folder: string): Promise<string | undefined> 
   const { version, job } = upgradeManifest(JSON.parse(text) as Partial<Manifest>);
   if (version === VERSION && job !== undefined) return job;
   throw new JobRefusedError(
-    `${file} was written by another version: remove its folder, or choose another --out.`,
+    msg`${file} was written by another version: remove its folder, or choose another --out.`,
   );
 }
 

@@ -64,7 +64,7 @@ export async function digestsOf(inputs: readonly InputFile[]): Promise<string[]>
 }
 
 function unreadable(name: string, error: unknown): JobRefusedError {
-  return new JobRefusedError(`The input ${name} can't be read: ${messageOf(error)}.`);
+  return new JobRefusedError(msg`The input ${name} can't be read: ${messageOf(error)}.`);
 }
 
 function undecodable(name: string, error: UnreadableText): JobRefusedError {
@@ -88,7 +88,7 @@ async function unpacked(
   const format = isGzip ? await formatOf(place) : outer;
   if (PACKED.has(format))
     throw new JobRefusedError(
-      `${name} is a .${format} file, but jobs read only text and gzip: unpack it first.`,
+      msg`${name} is a .${format} file, but jobs read only text and gzip: unpack it first.`,
     );
   return isGzip ? place : path;
 }

@@ -49,7 +49,7 @@ export async function buildApp(nameOrFile: string): Promise<BuiltApp> {
   } catch (error) {
     const [first = ''] = messageOf(error).split('\n').slice(1);
     throw new JobRefusedError(
-      `${nameOrFile} can't be bundled: ${first.replace(/(^|: )error: /i, '$1') || messageOf(error)}`,
+      msg`${nameOrFile} can't be bundled: ${first.replace(/(^|: )error: /i, '$1') || messageOf(error)}`,
     );
   }
 }
@@ -104,7 +104,7 @@ export async function findInputs(typed: readonly string[], out?: string): Promis
   if (inputs.length === 0) throw new JobRefusedError('There are no input files.');
   const paths = new Set<string>();
   for (const { name, path } of inputs) {
-    if (paths.has(path)) throw new JobRefusedError(`${name} is listed twice.`);
+    if (paths.has(path)) throw new JobRefusedError(msg`${name} is listed twice.`);
     paths.add(path);
   }
   return inputs;
@@ -116,13 +116,13 @@ async function describe(name: string): Promise<InputFile | 'folder'> {
     const found = await stat(path);
     if (found.isDirectory()) return 'folder';
     if (!found.isFile())
-      throw new JobRefusedError(`${name} is not a regular file, so it can't be read more than once.`);
+      throw new JobRefusedError(msg`${name} is not a regular file, so it can't be read more than once.`);
     return toInputFile(name, path, found);
   } catch (error) {
     if (error instanceof JobRefusedError) throw error;
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
       throw new JobRefusedError(msg`There is no input ${name}.`);
-    throw new JobRefusedError(`The input ${name} can't be read: ${messageOf(error)}.`);
+    throw new JobRefusedError(msg`The input ${name} can't be read: ${messageOf(error)}.`);
   }
 }
 

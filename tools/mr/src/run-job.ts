@@ -217,7 +217,7 @@ class JobRun {
         } else {
           const what = news.kind === 'bad-app' ? options.app : 'The implementation';
           this.#outcome.reject(
-            new JobRefusedError(`${what} can't be used: ${news.reason.replace(/\.$/, '')}.`),
+            new JobRefusedError(msg`${what} can't be used: ${news.reason.replace(/\.$/, '')}.`),
           );
         }
       },

@@ -149,8 +149,8 @@ export class Workspace {
       )
         continue;
       throw new JobRefusedError(
-        `${this.#out} holds outputs of another version of Lockstep, which differ from this job's: remove it, or ` +
-          'choose another --out.',
+        msg`${this.#out} holds outputs of another version of Lockstep, which differ from this job's: remove
+          it, or choose another --out.`,
       );
     }
     for (const name of outputs.filter((one) => !committed.has(one))) {
@@ -229,8 +229,8 @@ async function lockFor(control: string, out: string): Promise<DirectoryLock> {
     return await lockDirectory(control);
   } catch (error) {
     if (error instanceof DiskError)
-      throw new JobRefusedError(`Another command is using ${out}: ${error.message}.`);
-    throw new JobRefusedError(`${out} can't be created: ${messageOf(error)}.`);
+      throw new JobRefusedError(msg`Another command is using ${out}: ${error.message}.`);
+    throw new JobRefusedError(msg`${out} can't be created: ${messageOf(error)}.`);
   }
 }
 
@@ -257,7 +257,7 @@ async function namesIn(folder: string): Promise<string[]> {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return [];
-    if (code === 'ENOTDIR') throw new JobRefusedError(`${folder} is not a folder.`);
+    if (code === 'ENOTDIR') throw new JobRefusedError(msg`${folder} is not a folder.`);
     throw error;
   }
 }

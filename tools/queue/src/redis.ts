@@ -52,8 +52,8 @@ function parse(url: string): URL {
     !isDecodable(parsed.password)
   )
     throw new QueueProblem(
-      'The queue must be a Redis URL, such as redis://127.0.0.1:6379. Put its password into ' +
-        'LOCKSTEP_QUEUE_PASSWORD, or add --queue-password-file.',
+      msg`The queue must be a Redis URL, such as redis://127.0.0.1:6379. Put its password into
+        LOCKSTEP_QUEUE_PASSWORD, or add --queue-password-file.`,
     );
   return parsed;
 }
@@ -90,7 +90,7 @@ export async function connect(url: string, onNote: (sentence: string) => void): 
     redis.disconnect();
     if (error instanceof QueueProblem) throw error;
     const message = reason ?? messageOf(error);
-    throw new QueueProblem(`The Redis at ${addressOf(url)} cannot be used: ${wordsFor(message)}.`, {
+    throw new QueueProblem(msg`The Redis at ${addressOf(url)} cannot be used: ${wordsFor(message)}.`, {
       cause: error,
     });
   } finally {
@@ -116,11 +116,11 @@ async function requirePersistence(
   const unknown: string[] = [];
   for (const [name, { safe, danger }] of Object.entries(SAFE_SETTINGS)) {
     const value = settings[name];
-    const wanted = `${name} to ${safe.join(' or ')}`;
-    if (value === undefined) unknown.push(wanted);
+    const wanted = safe.join(' or ');
+    if (value === undefined) unknown.push(`${name} to ${wanted}`);
     else if (!safe.some((one) => one === value))
       throw new QueueProblem(
-        `The Redis at ${place} ${danger}, so jobs could be lost. Set ${wanted} (it is ${value}).`,
+        msg`The Redis at ${place} ${danger}, so jobs could be lost. Set ${name} to ${wanted} (it is ${value}).`,
       );
   }
   if (unknown.length > 0)

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { messageOf } from '@lockstep/files';
 import type { Engine } from '@lockstep/runs';
 import { mkdtempDisposableSync } from 'node:fs';
@@ -145,7 +146,7 @@ class QueueWorker {
     } catch (cause) {
       await this.#worker.close(true);
       throw new QueueProblem(
-        `The Redis at ${addressOf(this.#options.url)} cannot be used: ${messageOf(cause)}`,
+        msg`The Redis at ${addressOf(this.#options.url)} cannot be used: ${messageOf(cause)}`,
         {
           cause,
         },

@@ -76,7 +76,7 @@ export function parseLink(link: string, name = 'The link'): SharedRun | undefine
   } catch (error) {
     if (error instanceof NotASharedRun) throw error;
     throw new NotASharedRun(
-      `${name} is incomplete; some chat programs cut long links, so ask for the run as a file.`,
+      msg`${name} is incomplete; some chat programs cut long links, so ask for the run as a file.`,
     );
   }
   return checked(json, name);
@@ -137,6 +137,6 @@ function checked(json: unknown, name: string): SharedRun {
   if (data !== undefined) return data;
   const path = error.issues[0]?.path.join('.') ?? '';
   if (path === 'version')
-    throw new NotASharedRun(`${name} needs a newer Lockstep; this one reads ${SHARED_RUN_VERSION}.`);
-  throw new NotASharedRun(`${name} is damaged at ${JSON.stringify(path.slice(0, 100))}.`);
+    throw new NotASharedRun(msg`${name} needs a newer Lockstep; this one reads ${SHARED_RUN_VERSION}.`);
+  throw new NotASharedRun(msg`${name} is damaged at ${JSON.stringify(path.slice(0, 100))}.`);
 }

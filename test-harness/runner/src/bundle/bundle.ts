@@ -165,7 +165,7 @@ function parseReply(line: string): Reply | undefined {
 
 function noEntry(sources: Sources, entry: string): BuildOutcome {
   const reason = sources.unread.get(entry);
-  if (reason !== undefined) return { ok: false, code: 'refused-file', message: `${entry} ${reason}.` };
+  if (reason !== undefined) return { ok: false, code: 'refused-file', message: msg`${entry} ${reason}.` };
   return { ok: false, code: 'no-entry', message: describeMissingEntry(sources, entry) };
 }
 

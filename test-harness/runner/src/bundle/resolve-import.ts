@@ -72,7 +72,7 @@ export function resolveImport(specifier: string, importer: string, files: FileNa
       return {
         to: 'refusal',
         code: 'refused-file',
-        why: `imports ${quoted}, but ${JSON.stringify(path)} ${reason}`,
+        why: msg`imports ${quoted}, but ${JSON.stringify(path)} ${reason}`,
       };
     }
   }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { isIgnored, Refusal, show } from './sources.ts';
 import type { SourceCollector } from './sources.ts';
 
@@ -21,7 +22,7 @@ export function admitEntry(
   if (name.startsWith('/') || /^[A-Za-z]:/.test(name) || parts.includes('..') || name.includes('\0')) {
     throw new Refusal(
       'refused-file',
-      `${show(raw)} points outside the archive; create the archive from a plain folder.`,
+      msg`${show(raw)} points outside the archive; create the archive from a plain folder.`,
     );
   }
   const hidden = parts.findIndex(isIgnored);
@@ -34,10 +35,10 @@ export function admitEntry(
       collector.leaveLink(path);
       return undefined;
     }
-    throw new Refusal('refused-file', `${show(path)} is a link; hand in the file itself.`);
+    throw new Refusal('refused-file', msg`${show(path)} is a link; hand in the file itself.`);
   }
   if (kind === 'other') {
-    throw new Refusal('refused-file', `${show(path)} is not a regular file; remove it.`);
+    throw new Refusal('refused-file', msg`${show(path)} is not a regular file; remove it.`);
   }
   collector.checkDepth(path, parts.length - 1);
   if (kind !== 'file') return undefined;

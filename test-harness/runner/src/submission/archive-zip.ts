@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { Readable } from 'node:stream';
 import { fromBuffer, getFileNameLowLevel } from 'yauzl';
 import type { Entry, ZipFile } from 'yauzl';
@@ -44,14 +45,14 @@ export async function readZip(bytes: Buffer, collector: SourceCollector): Promis
       if (entry.isEncrypted()) {
         throw new Refusal(
           'refused-file',
-          `${show(path)} is encrypted; hand in an archive without a password.`,
+          msg`${show(path)} is encrypted; hand in an archive without a password.`,
         );
       }
       if (!READABLE_METHODS.includes(entry.compressionMethod)) {
         const method = OTHER_METHODS.get(entry.compressionMethod) ?? `method ${entry.compressionMethod}`;
         throw new Refusal(
           'refused-file',
-          `${show(path)} is compressed with ${method}; hand in a zip archive that uses Deflate, the usual method.`,
+          msg`${show(path)} is compressed with ${method}; hand in a zip archive that uses Deflate, the usual method.`,
         );
       }
       if (!collector.open(path, entry.uncompressedSize)) continue;

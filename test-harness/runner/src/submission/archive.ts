@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { basename } from 'node:path';
 import type { OtherFilter } from './other-files.ts';
 import { ARCHIVE_NAME, Refusal, show, SourceCollector } from './sources.ts';
@@ -19,7 +20,7 @@ export async function readArchive(
 ): Promise<Sources> {
   const collector = new SourceCollector('archive', wanted, wantsOther);
   const name = basename(path);
-  if (bytes.length === 0) throw new Refusal('refused-file', `${show(name)} is empty (0 bytes).`);
+  if (bytes.length === 0) throw new Refusal('refused-file', msg`${show(name)} is empty (0 bytes).`);
   const data = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const isCompressed = data[0] === 0x1f && data[1] === 0x8b;
   try {
@@ -30,10 +31,10 @@ export async function readArchive(
     } else if (isCompressed || data.subarray(257, 262).toString('latin1') === 'ustar') {
       const { readTar } = await import('./archive-tar.ts');
       await readTar(data, isCompressed, collector);
-    } else throw new Refusal('refused-file', `${show(name)} is neither a zip archive nor a tar archive.`);
+    } else throw new Refusal('refused-file', msg`${show(name)} is neither a zip archive nor a tar archive.`);
   } catch (error) {
     if (error instanceof Refusal) throw error;
-    throw new Refusal('refused-file', `${show(name)} is damaged: ${describe(error)}.`);
+    throw new Refusal('refused-file', msg`${show(name)} is damaged: ${describe(error)}.`);
   }
   return collector.finish(name.replace(ARCHIVE_NAME, ''), path);
 }

@@ -54,11 +54,11 @@ export async function ingest(path: string, options: IngestOptions = {}): Promise
   if (stats === undefined) throw new Refusal('no-folder', msg`There is no folder or archive ${path}.`);
   if (stats.isDirectory()) return ingestFolder(path, options);
   if (stats.isSymbolicLink())
-    throw new Refusal('refused-file', `${show(path)} is a symbolic link; hand in the file itself.`);
-  if (!stats.isFile()) throw new Refusal('no-folder', `${path} is neither a folder nor an archive.`);
+    throw new Refusal('refused-file', msg`${show(path)} is a symbolic link; hand in the file itself.`);
+  if (!stats.isFile()) throw new Refusal('no-folder', msg`${path} is neither a folder nor an archive.`);
   if (stats.size > INGEST_LIMITS.archiveBytes) {
     const limit = describeBytes(INGEST_LIMITS.archiveBytes);
-    throw new Refusal('refused-file', `The archive is larger than ${limit}.`);
+    throw new Refusal('refused-file', msg`The archive is larger than ${limit}.`);
   }
   return readArchive(readOnce(absolute, stats, basename(path)), absolute, options.wanted, options.wantsOther);
 }
@@ -72,8 +72,8 @@ export async function ingest(path: string, options: IngestOptions = {}): Promise
 export function ingestFolder(folder: string, options: IngestOptions = {}): Sources {
   const root = placeOf(folder, options);
   const stats = statOf(root);
-  if (stats === undefined) throw new Refusal('no-folder', `There is no folder ${folder}.`);
-  if (!stats.isDirectory()) throw new Refusal('no-folder', `${folder} is not a folder.`);
+  if (stats === undefined) throw new Refusal('no-folder', msg`There is no folder ${folder}.`);
+  if (!stats.isDirectory()) throw new Refusal('no-folder', msg`${folder} is not a folder.`);
   const reader = new FolderReader(root, options);
   reader.walk('', 0);
   return reader.collector.finish(basename(resolve(folder)), root);
@@ -146,10 +146,10 @@ function takeFile(
 ): void {
   if (stats.isSymbolicLink()) {
     if (!collector.refusesLink(path)) return collector.leaveLink(path);
-    throw new Refusal('refused-file', `${show(path)} is a symbolic link; hand in the file itself.`);
+    throw new Refusal('refused-file', msg`${show(path)} is a symbolic link; hand in the file itself.`);
   }
   if (!stats.isFile()) {
-    throw new Refusal('refused-file', `${show(path)} is not a regular file; remove it.`);
+    throw new Refusal('refused-file', msg`${show(path)} is not a regular file; remove it.`);
   }
   const mayBeForeign = stats.nlink > 1 && !isOwn;
   if (!collector.wants(path)) {
@@ -157,7 +157,7 @@ function takeFile(
     return;
   }
   if (mayBeForeign) {
-    throw new Refusal('refused-file', `${show(path)} is a hard link; hand in a copy.`);
+    throw new Refusal('refused-file', msg`${show(path)} is a hard link; hand in a copy.`);
   }
   if (collector.open(path, stats.size)) collector.take(path, readOnce(absolute, stats, path));
 }
@@ -175,7 +175,10 @@ function takeOther(collector: SourceCollector, path: string, absolute: string, s
  * Reads a file without following links or blocking on a pipe, and checks that it hasn't been swapped since `stats`.
  */
 function readOnce(absolute: string, stats: Stats, path: string): Uint8Array {
-  const changed = new Refusal('refused-file', `${show(path)} changed while it was read; hand it in again.`);
+  const changed = new Refusal(
+    'refused-file',
+    msg`${show(path)} changed while it was read; hand it in again.`,
+  );
   const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
   let file: number;
   try {
@@ -184,7 +187,7 @@ function readOnce(absolute: string, stats: Stats, path: string): Uint8Array {
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code;
     if (code === 'ELOOP' || code === 'ENOENT') throw changed;
-    throw new Refusal('refused-file', `${show(path)} cannot be read (${code ?? 'unknown error'}).`);
+    throw new Refusal('refused-file', msg`${show(path)} cannot be read (${code ?? 'unknown error'}).`);
   }
   try {
     const opened = fstatSync(file);
@@ -282,7 +285,7 @@ function inPackages(sources: Sources): Sources {
 
 /** We can't tell which package such a file belongs to, so a build would go on without it. */
 function refuseUnread({ unread: [first] }: Sources): void {
-  if (first !== undefined) throw new Refusal('refused-file', `${show(first[0])} ${first[1]}.`);
+  if (first !== undefined) throw new Refusal('refused-file', msg`${show(first[0])} ${first[1]}.`);
 }
 
 function corrected(earlier: Sources, later: Sources): Sources {

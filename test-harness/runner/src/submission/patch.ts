@@ -1,4 +1,4 @@
-import { MessageError } from '@lockstep/sentences';
+import { MessageError, msg, type Text } from '@lockstep/sentences';
 import * as z from 'zod';
 
 const changeSchema = z.strictObject({
@@ -50,13 +50,17 @@ export function parseBug(text: string, name: string): Bug {
   try {
     data = JSON.parse(text);
   } catch (error) {
-    throw new PatchError(`The bug file ${name} is not JSON: ${(error as Error).message}.`);
+    throw new PatchError(msg`The bug file ${name} is not JSON: ${(error as Error).message}.`);
   }
   const result = bugSchema.safeParse(data);
   if (result.success) return result.data;
   const [issue] = result.error.issues;
-  const where = issue?.path.length ? ` at "${issue.path.join('.')}"` : '';
-  throw new PatchError(`The bug file ${name} is not valid${where}: ${issue?.message ?? 'unknown reason'}.`);
+  const reason = issue?.message ?? 'unknown reason';
+  throw new PatchError(
+    issue?.path.length
+      ? msg`The bug file ${name} is not valid at "${issue.path.join('.')}": ${reason}.`
+      : msg`The bug file ${name} is not valid: ${reason}.`,
+  );
 }
 
 /**
@@ -70,20 +74,23 @@ export function applyBug(bug: Bug, files: ReadonlyMap<string, string>): Map<stri
   for (const file of new Set(bug.changes.map((change) => change.file))) {
     const source = files.get(file);
     if (source === undefined) {
-      throw new PatchError(`The bug "${bug.id}" no longer fits: the reference has no file ${file}.`);
+      throw new PatchError(msg`The bug "${bug.id}" no longer fits: the reference has no file ${file}.`);
     }
     const changes = bug.changes.filter((change) => change.file === file);
-    patched.set(file, applyTo(source, changes, `The bug "${bug.id}" no longer fits: in ${file}`));
+    patched.set(file, applyTo(source, changes, msg`The bug "${bug.id}" no longer fits: in ${file}`));
   }
   return patched;
 }
 
-function applyTo(source: string, changes: Bug['changes'], complaint: string): string {
+function applyTo(source: string, changes: Bug['changes'], complaint: Text): string {
   const places = changes.map(({ find, replace }) => {
     const count = occurrences(source, find);
     if (count !== 1) {
-      const often = count === 0 ? 'does not occur' : `occurs ${count} times`;
-      throw new PatchError(`${complaint} the text ${excerpt(find)} ${often}; it must occur exactly once.`);
+      throw new PatchError(
+        count === 0
+          ? msg`${complaint} the text ${excerpt(find)} does not occur; it must occur exactly once.`
+          : msg`${complaint} the text ${excerpt(find)} occurs ${count} times; it must occur exactly once.`,
+      );
     }
     return { start: source.indexOf(find), find, replace };
   });
@@ -92,7 +99,7 @@ function applyTo(source: string, changes: Bug['changes'], complaint: string): st
   let position = 0;
   for (const { start, find, replace } of places) {
     if (start < position)
-      throw new PatchError(`${complaint} the text ${excerpt(find)} overlaps another change.`);
+      throw new PatchError(msg`${complaint} the text ${excerpt(find)} overlaps another change.`);
     result += source.slice(position, start) + replace;
     position = start + find.length;
   }

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { SizeLimitError, readLimited } from '@lockstep/files';
 import { parseBug, PatchError, type Bug } from './patch.ts';
 
@@ -15,7 +16,7 @@ export function readBug(file: string, name: string = file): Bug {
   try {
     text = readLimited(file, BUG_FILE_LIMIT).toString();
   } catch (error) {
-    throw new PatchError(error instanceof SizeLimitError ? error.text : `There is no bug file ${file}.`);
+    throw new PatchError(error instanceof SizeLimitError ? error.text : msg`There is no bug file ${file}.`);
   }
   return parseBug(text, name);
 }

@@ -174,17 +174,19 @@ export class SourceCollector {
     const { nameCharacters, pathCharacters } = INGEST_LIMITS;
     const isNameLong = path.split('/').some((name) => name.length > nameCharacters);
     if (path.length <= pathCharacters && !isNameLong) return;
-    const what = isNameLong
-      ? `a name of more than ${nameCharacters}`
-      : `a path of more than ${pathCharacters}`;
-    throw new Refusal('refused-file', `${show(path)} has ${what} characters; shorten it.`);
+    throw new Refusal(
+      'refused-file',
+      isNameLong
+        ? msg`${show(path)} has a name of more than ${nameCharacters} characters; shorten it.`
+        : msg`${show(path)} has a path of more than ${pathCharacters} characters; shorten it.`,
+    );
   }
 
   checkDepth(folder: string, depth: number): void {
     if (depth <= INGEST_LIMITS.depth) return;
     throw new Refusal(
       'refused-file',
-      `${show(folder)} is nested more than ${INGEST_LIMITS.depth} folders deep.`,
+      msg`${show(folder)} is nested more than ${INGEST_LIMITS.depth} folders deep.`,
     );
   }
 
@@ -196,8 +198,12 @@ export class SourceCollector {
   open(path: string, size: number): boolean {
     const key = path.normalize('NFC');
     if (this.#files.has(key) || this.#unread.has(key)) {
-      const how = this.#spellings.has(path) ? '' : ', in different Unicode forms';
-      throw new Refusal('refused-file', `Two files are both called ${show(key)}${how}.`);
+      throw new Refusal(
+        'refused-file',
+        this.#spellings.has(path)
+          ? msg`Two files are both called ${show(key)}.`
+          : msg`Two files are both called ${show(key)}, in different Unicode forms.`,
+      );
     }
     if (this.#files.size + this.#unread.size >= INGEST_LIMITS.files) {
       throw new Refusal(
@@ -213,7 +219,7 @@ export class SourceCollector {
     if (this.#bytes > INGEST_LIMITS.totalBytes) {
       throw new Refusal(
         'refused-file',
-        `The source files are larger than ${describeBytes(INGEST_LIMITS.totalBytes)}.`,
+        msg`The source files are larger than ${describeBytes(INGEST_LIMITS.totalBytes)}.`,
       );
     }
     return true;
@@ -255,7 +261,7 @@ export class SourceCollector {
     const paths = [...this.#files.keys(), ...this.#unread.keys()];
     const entered = this.#links.values().find((link) => paths.some((path) => path.startsWith(`${link}/`)));
     if (entered !== undefined) {
-      throw new Refusal('refused-file', `${show(entered)} is a link; hand in the folder itself.`);
+      throw new Refusal('refused-file', msg`${show(entered)} is a link; hand in the folder itself.`);
     }
     const prefix = this.#wrapping();
     const unwrap = <T>(files: ReadonlyMap<string, T>): Map<string, T> => {

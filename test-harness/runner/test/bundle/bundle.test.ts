@@ -289,7 +289,7 @@ describe('the reference', () => {
       ok: false,
       code: 'bad-patch',
     });
-    expect(await buildReference(await echoLab(), join(folder, 'none.json'))).toMatchObject({
+    expect(englishOutcome(await buildReference(await echoLab(), join(folder, 'none.json')))).toMatchObject({
       code: 'bad-patch',
       message: expect.stringMatching(/^There is no bug file/) as string,
     });

@@ -18,7 +18,7 @@ export const SYSTEMS: Readonly<Record<string, RunClusterOptions['system']>> = {
 export function describeCode(io: Io, code: Readonly<Record<string, Code>>): string {
   const layers = Object.entries(code).map(
     ([id, { bundle, source }]) =>
-      `${id} = ${visibleText(source.startsWith('reference of ') ? source : bundle.name)}`,
+      `${id} = ${visibleText(labOfReference(source) === undefined ? bundle.name : source)}`,
   );
   return localize(io, msg`code: ${layers.join(', ')}`);
 }
@@ -38,4 +38,9 @@ export function codeOf(id: string, { bundle, source, layers }: LoadedImplementat
 
 function referenceFor(layer: string, lab = layer): string {
   return lab === layer ? 'reference' : `reference of ${lab}`;
+}
+
+/** Returns the other lab whose reference a source names. Data folders and backups store sources in this form. */
+export function labOfReference(source: string): string | undefined {
+  return /^reference of (.+)/.exec(source)?.[1];
 }

@@ -1,6 +1,7 @@
 import type { BackupHeader } from '@lockstep/cluster';
 import type { Io } from '../terminal/io.ts';
 import { nextCommand, shellWord } from '../terminal/shell.ts';
+import { labOfReference } from './cluster-code.ts';
 
 /** Returns the `run` command for this code. `flags` has the values of further options, by their names. */
 export function runCommand(
@@ -12,7 +13,7 @@ export function runCommand(
   for (const [layer, source] of Object.entries(code)) {
     // A course may put the student's own log below a store by default, so a lower layer is always named.
     if (source === 'reference' && layer === system) continue;
-    const lab = /^reference of (.+)/.exec(source)?.[1];
+    const lab = labOfReference(source);
     if (layer !== system) words.push('--with', `${layer}=${lab ?? source}`);
     else if (lab === undefined) words.push('--impl', source);
     else words[0] = lab;

@@ -46,7 +46,7 @@ export function describeForks(io: Io, atMs: number): string {
 export function describeHidden(io: Io): string {
   return localize(
     io,
-    'Your code still fails if its timers fire as they did in the old run. Unless a timer was the bug, as with a ' +
-      'lease, your edit only hides it.',
+    msg`Your code still fails if its timers fire as they did in the old run. Unless a timer was the bug, as
+      with a lease, your edit only hides it.`,
   );
 }

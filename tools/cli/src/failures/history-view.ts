@@ -57,8 +57,9 @@ export function showHistory(io: Io, history: History, options: HistoryViewOption
       io,
       localize(
         io,
-        'This field holds objects. The list can miss a change by a library function such as Reflect.set, or one ' +
-          "that reaches a part through a call or another name. If you suspect that, ask for the part's own name.",
+        msg`This field holds objects. The list can miss a change by a library function such as Reflect.set,
+          or one that reaches a part through a call or another name. If you suspect that, ask for the part's
+          own name.`,
       ),
       io.colors.dim,
     );

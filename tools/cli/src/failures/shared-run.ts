@@ -101,8 +101,8 @@ export function compareWithShared(io: Io, { sharedHash }: WantedRun, { traceHash
     io.errColors.yellow(
       localize(
         io,
-        'This run differs from the one in the browser. The site may have another version of the tests, ' +
-          'or the browser words an error differently.',
+        msg`This run differs from the one in the browser. The site may have another version of the tests,
+          or the browser words an error differently.`,
       ),
     ),
   );

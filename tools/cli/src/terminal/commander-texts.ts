@@ -39,9 +39,11 @@ const ERRORS: Readonly<Record<string, Form>> = {
     (one, other) => msg`option '${one}' cannot be used with option '${other}'`,
   ],
   'commander.excessArguments': [
-    /'(.*?)'\. Expected (.*?) but got (\d+): (.*)\./,
+    /'(.*?)'\. Expected (\d+) arguments? but got (\d+): (.*)\./,
     (name, expected, count, given) =>
-      msg`too many arguments for '${name}'. Expected ${expected} but got ${count}: ${given}.`,
+      expected === '1'
+        ? msg`too many arguments for '${name}'. Expected 1 argument but got ${count}: ${given}.`
+        : msg`too many arguments for '${name}'. Expected ${expected} arguments but got ${count}: ${given}.`,
   ],
 };
 

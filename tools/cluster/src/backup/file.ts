@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { createHash } from 'node:crypto';
 import { open, stat, type FileHandle } from 'node:fs/promises';
 import { readStart, writeStreamWhole } from '@lockstep/files';
@@ -70,11 +71,11 @@ export function peekAtBackup(file: string): Promise<BackupHeader> {
 /** Reads one group's entries from a backup, and verifies its checksum. */
 export async function readGroup(file: string, group: string): Promise<Uint8Array[]> {
   const { data } = await readVerified(file, group);
-  if (data === undefined) throw new ClusterRefused(`${file} has no data for ${group}.`);
+  if (data === undefined) throw new ClusterRefused(msg`${file} has no data for ${group}.`);
   try {
     return splitEntries(data);
   } catch (error) {
-    throw new ClusterRefused(`${file} is damaged: ${(error as Error).message}.`);
+    throw new ClusterRefused(msg`${file} is damaged: ${(error as Error).message}.`);
   }
 }
 
@@ -87,7 +88,7 @@ async function readVerified(
     const { header, head } = await readHeader(input, file);
     const end = head.length + header.groups.reduce((sum, { bytes }) => sum + bytes, 0);
     if (size !== end + SUM_BYTES)
-      throw new ClusterRefused(`${file} is damaged: it has ${size} bytes instead of ${end + SUM_BYTES}.`);
+      throw new ClusterRefused(msg`${file} is damaged: it has ${size} bytes instead of ${end + SUM_BYTES}.`);
     const hash = createHash('sha256').update(head);
     let position = head.length;
     let data: Buffer | undefined;
@@ -100,7 +101,7 @@ async function readVerified(
     }
     const sum = (await readAt(input, end, SUM_BYTES)).toString('latin1');
     if (sum !== `${hash.digest('hex')}\n`)
-      throw new ClusterRefused(`${file} is damaged: its checksum does not match.`);
+      throw new ClusterRefused(msg`${file} is damaged: its checksum does not match.`);
     return { header: withMembership(header), data };
   });
 }
@@ -116,7 +117,7 @@ async function openRegular(file: string): Promise<FileHandle> {
     if (!(await stat(file)).isFile()) throw new Error('it is not a regular file');
     return await open(file, 'r');
   } catch (error) {
-    throw new ClusterRefused(`${file} can't be read: ${(error as Error).message}.`);
+    throw new ClusterRefused(msg`${file} can't be read: ${(error as Error).message}.`);
   }
 }
 
@@ -127,7 +128,7 @@ async function readHeader(
   const { headerBytes } = BACKUP_LIMITS;
   const start = await readAt(input, 0, headerBytes);
   if (start.toString('latin1', 0, FIRST_LINE.length) !== FIRST_LINE)
-    throw new ClusterRefused(`${file} is not a Lockstep backup.`);
+    throw new ClusterRefused(msg`${file} is not a Lockstep backup.`);
   try {
     const end = start.indexOf('\n', FIRST_LINE.length);
     if (end === -1) throw new Error(`it doesn't end within ${headerBytes} bytes`);
@@ -135,7 +136,7 @@ async function readHeader(
     return { header, head: start.subarray(0, end + 1) };
   } catch (error) {
     const reason = error instanceof SyntaxError ? 'it is not JSON' : (error as Error).message;
-    throw new ClusterRefused(`${file} is damaged: its header can't be read, because ${reason}.`);
+    throw new ClusterRefused(msg`${file} is damaged: its header can't be read, because ${reason}.`);
   }
 }
 

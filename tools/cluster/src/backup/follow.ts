@@ -47,7 +47,7 @@ export async function followCluster(options: FollowOptions): Promise<void> {
   let source: BackupSource | undefined;
   try {
     if (existsSync(join(data, MANIFEST)))
-      throw new ClusterRefused(`A cluster has already run in ${data}: choose another folder with --data.`);
+      throw new ClusterRefused(msg`A cluster has already run in ${data}: choose another folder with --data.`);
     await removeUnfinished(data);
     allowBootstrap(data);
     let parts = await findParts(data);
@@ -108,7 +108,9 @@ async function takePart(
 function demandSameHistory(data: string, copy: BackupHeader, offer: BackupOffer): void {
   const lineage = lineageOf(copy, offer);
   if (lineage === 'foreign')
-    throw new ClusterRefused(`${data} is the standby of another cluster: choose another folder with --data.`);
+    throw new ClusterRefused(
+      msg`${data} is the standby of another cluster: choose another folder with --data.`,
+    );
   if (lineage === 'forked')
     throw new ClusterRefused(
       msg`${data} may have writes that the cluster lacks, because the cluster runs on an old copy of its

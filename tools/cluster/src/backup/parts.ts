@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClusterRefused } from '../messages.ts';
@@ -53,7 +54,7 @@ export async function findParts(folder: string): Promise<Parts> {
   }
   const [first] = found;
   if (first !== undefined && !isWhole(first.header))
-    throw new ClusterRefused(`The backup file before ${first.file} is missing.`);
+    throw new ClusterRefused(msg`The backup file before ${first.file} is missing.`);
   const files = found.map(({ file }) => file);
   return { files, first: first?.header, last: found.at(-1)?.header, next: (numbers.at(-1) ?? 0) + 1 };
 }

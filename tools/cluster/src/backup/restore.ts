@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { createReadStream, existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { isTemporaryName, writeStreamWhole } from '@lockstep/files';
@@ -18,7 +19,7 @@ import { isWhole, partFile, type Parts } from './parts.ts';
 export async function restoreBackup(file: string, data: string): Promise<BackupHeader> {
   const given = await checkBackup(file);
   if (!isWhole(given.header))
-    throw new ClusterRefused(`${file} is an incremental backup: use the folder that it came from.`);
+    throw new ClusterRefused(msg`${file} is an incremental backup: use the folder that it came from.`);
   // Check first, so that a folder with other files gets no lock and keeps its permissions.
   if (existsSync(data)) await demandNoData(data);
   await using _lock = await lockFolder(data);
@@ -33,7 +34,7 @@ async function demandNoData(data: string): Promise<void> {
   const isLeftover = (name: string): boolean =>
     isTemporaryName(name) || isLockName(name) || name === BOOTSTRAP_FILE || name === UNFINISHED_PART;
   if (!(await readdir(data)).every(isLeftover))
-    throw new ClusterRefused(`${data} is not empty: choose another folder with --data.`);
+    throw new ClusterRefused(msg`${data} is not empty: choose another folder with --data.`);
 }
 
 async function copyBackup(file: string, data: string): Promise<BackupHeader> {
@@ -74,9 +75,9 @@ export function checkRestored(
   const id = first === undefined ? undefined : `${first.history} ${first.taken}`;
   if (last === undefined || describe(last.kind) === describe(kind)) return { files, id, groups, last };
   throw new ClusterRefused(
-    `The backup in ${folder} was written by ${describe(last.kind)}; it can't be read by ` +
-      `${describe(kind)}. Start it with the same lab and --impl, and for shardkv the same --groups, ` +
-      '--servers and node names.',
+    msg`The backup in ${folder} was written by ${describe(last.kind)}; it can't be read by
+      ${describe(kind)}. Start it with the same lab and --impl, and for shardkv the same --groups, --servers
+      and node names.`,
   );
 }
 

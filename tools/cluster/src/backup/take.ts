@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { msg, textOfError } from '@lockstep/sentences';
 import { Redis } from 'ioredis';
 import { realpathSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -158,7 +158,7 @@ export async function takeBackup(
     });
   } catch (error) {
     if (error instanceof RefusedOutput) throw error;
-    throw new ClusterRefused(`Could not back up ${at.host}:${at.port}: ${(error as Error).message}.`);
+    throw new ClusterRefused(msg`Could not back up ${at.host}:${at.port}: ${textOfError(error)}.`);
   } finally {
     source?.close();
   }
@@ -170,9 +170,7 @@ async function earlierBackup(file: string): Promise<BackupHeader | undefined> {
   try {
     return await peekAtBackup(file);
   } catch (error) {
-    throw new RefusedOutput(
-      `${(error as Error).message} Choose another path, or write over it with --force.`,
-    );
+    throw new RefusedOutput(msg`${textOfError(error)} Choose another path, or write over it with --force.`);
   }
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '@lockstep/api';
@@ -72,8 +73,8 @@ export class LostDisks {
     const lost = servers.filter((each) => this.isLost(each));
     if (2 * lost.length >= servers.length)
       throw new ClusterRefused(
-        `The disks of ${lost.join(', ')} are gone, so ${name} has no majority: restore a backup into a new ` +
-          'folder.',
+        msg`The disks of ${lost.join(', ')} are gone, so ${name} has no majority: restore a backup into a
+          new folder.`,
       );
     return true;
   }

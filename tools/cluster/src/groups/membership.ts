@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -39,7 +40,7 @@ export async function readMembership(data: string): Promise<Membership | undefin
     if (checksum === crc32(JSON.stringify(membership))) return membership;
     throw new Error('its checksum does not match');
   } catch (error) {
-    throw new ClusterRefused(`${file} can't be read: ${(error as Error).message}.`);
+    throw new ClusterRefused(msg`${file} can't be read: ${(error as Error).message}.`);
   }
 }
 

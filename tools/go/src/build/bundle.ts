@@ -1,4 +1,4 @@
-import { isText, joinTexts } from '@lockstep/sentences';
+import { isText, joinTexts, msg } from '@lockstep/sentences';
 import { digestSources, mapWithSources, type Sources } from '@lockstep/test-harness/load';
 import type { BuildOutcome, Bundle } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
@@ -126,7 +126,7 @@ async function buildOne(
   const workspace = makeWorkspace(files, solution, { year, minor: toolchain.minor, isStandard, fallbacks });
   const isUsed = inPackagesOf(workspace.keys());
   for (const [path, reason] of unread)
-    if (isUsed(path) && isCompiled(path)) throw new IncompleteSubmissionError(`${path} ${reason}.`);
+    if (isUsed(path) && isCompiled(path)) throw new IncompleteSubmissionError(msg`${path} ${reason}.`);
   return { program: await buildProgram(workspace, toolchain, options), workspace };
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { roundPoints, sum, testsOf } from '@lockstep/runs';
 import type { TestInfo } from '@lockstep/test-harness/runner';
 import { GradingError } from '../formats/grading-error.ts';
@@ -26,8 +27,8 @@ export function termsOfPlan(plan: LabPlan, config: GradingConfig, goEdition: str
   const late = plan.late ?? latePolicy(config.late);
   if (late?.deductedBy === 'platform' && (config.termLateDays ?? config.termLateHours) !== undefined)
     throw new GradingError(
-      "The platform would also charge for the term's free late days or hours. " +
-        'Remove those, or set "deductedBy: lockstep".',
+      msg`The platform would also charge for the term's free late days or hours. Remove those, or set
+        "deductedBy: lockstep".`,
     );
   return {
     catalogue: plan.catalogue,

@@ -94,12 +94,12 @@ function sentenceOn(issue: $ZodIssue): Text {
   const kind = issue.code === 'invalid_type' ? KINDS[issue.expected] : undefined;
   if (kind !== undefined) return msg`expected ${kind}; docs/grading.md has an example.`;
   if (issue.code === 'invalid_union') return 'this value has the wrong form; docs/grading.md has an example.';
-  if (
-    issue.code === 'unrecognized_keys' &&
-    issue.keys.some((key) => /^(?:drop|award|exclude|skip)/.test(key))
-  )
-    return msg`${issue.message}; "drop" and "award" go under a lab, as in \`raft: { drop: [raft/B/count] }\`.`;
-  return `${issue.message}.`;
+  if (issue.code !== 'unrecognized_keys') return `${issue.message}.`;
+  const keys = issue.keys.map((key) => `"${key}"`).join(', ');
+  const problem = issue.keys.length > 1 ? msg`Unrecognized keys: ${keys}` : msg`Unrecognized key: ${keys}`;
+  return issue.keys.some((key) => /^(?:drop|award|exclude|skip)/.test(key))
+    ? msg`${problem}; "drop" and "award" go under a lab, as in \`raft: { drop: [raft/B/count] }\`.`
+    : msg`${problem}.`;
 }
 
 /** Reads the course secret. Throws {@link GradingError} if it is missing or too short. */

@@ -27,8 +27,8 @@ export async function settingsFiles(
   const read = chooseAssignment(whole, assignment);
   if ((read.config.termLateDays ?? read.config.termLateHours) !== undefined)
     throw new GradingError(
-      "An autograder can't know how much of the term's allowance for late work a student has left. Export the " +
-        'submissions from Gradescope, and grade them with "lockstep grade".',
+      msg`An autograder can't know how much of the term's allowance for late work a student has left.
+        Export the submissions from Gradescope, and grade them with "lockstep grade".`,
     );
   const published = await findPublished(file, read);
   const lock = lockFileOf(file);

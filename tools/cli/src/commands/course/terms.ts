@@ -231,8 +231,9 @@ function lateRules(plan: LabPlan, grading: Grading): Text[] {
   const late = plan.late ?? grading.late;
   if (late === undefined || grading.commit === 'before-deadline') return [];
   const { freeDays, penaltyPerDay, penaltyPerHour, maxPenalty, lastDay } = late;
+  const { termDays } = grading;
   const term =
-    grading.termDays && pluralize(grading.termDays.days, `free late ${grading.termDays.unit ?? 'day'}`);
+    termDays && pluralize(termDays.days, termDays.unit === 'hour' ? 'free late hour' : 'free late day');
   const free = pluralize(freeDays, 'free late day');
   return [
     penaltyPerHour === undefined

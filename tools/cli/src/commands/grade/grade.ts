@@ -85,8 +85,8 @@ export async function grade(
   if (options.dryRun === true) {
     if (options.queue !== undefined) {
       throw new UsageError(
-        '--dry-run can only estimate for this machine. Leave out --queue, and use --jobs to set the number ' +
-          'of parallel jobs.',
+        msg`--dry-run can only estimate for this machine. Leave out --queue, and use --jobs to set the
+          number of parallel jobs.`,
       );
     }
     const jobs = options.jobs ?? defaultJobs();

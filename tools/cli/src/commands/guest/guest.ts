@@ -48,7 +48,7 @@ function load(file: string, memory: number): Machine {
       diskSectors: DISK_SECTORS,
     });
   } catch (error) {
-    if (error instanceof MachineError) throw new UsageError(`${file}: ${error.message}`);
+    if (error instanceof MachineError) throw new UsageError(msg`${file}: ${error.message}`);
     if (error instanceof Error && 'code' in error)
       throw new UsageError(msg`Can't read ${file} (${String(error.code)}).`);
     throw error;

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +12,7 @@ import { UsageError } from '../../terminal/exit.ts';
 export function requireMapReduce(root: string = REPO_ROOT): void {
   if (existsSync(join(root, 'tools/mr'))) return;
   throw new UsageError(
-    "This command needs the reference MapReduce, which isn't included in this copy of Lockstep " +
-      'because writing it is a lab.',
+    msg`This command needs the reference MapReduce, which isn't included in this copy of Lockstep because
+      writing it is a lab.`,
   );
 }

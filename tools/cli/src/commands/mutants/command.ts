@@ -10,21 +10,21 @@ import {
 } from '../../terminal/options.ts';
 import type { MutantsOptions } from './mutants.ts';
 
+const EXIT_HELP =
+  'The command exits with 1 if a mutant survives without an explanation. Explained mutants are\n' +
+  "tested with only the first seed, and mutants that don't compile aren't counted. After an\n" +
+  'interruption, the same command continues where it stopped.';
+
+const OPERATORS_HELP =
+  'These operators imitate bugs of progress, which a later request often hides:\n' +
+  "  dropped wake-up  one of a function's callers, or a callback, doesn't wake a loop\n" +
+  '  retry waits      a loop stops after one round, until something starts it again\n' +
+  "  timer not set    a periodic task runs once, or one caller doesn't set a timer again";
+
 /** Adds `lockstep mutants`. */
 export function addMutants(program: Command, io: Io, settle: (status: number) => void): void {
-  const closing = localize(
-    io,
-    'The command exits with 1 if a mutant survives without an explanation. Explained mutants are\n' +
-      "tested with only the first seed, and mutants that don't compile aren't counted. After an\n" +
-      'interruption, the same command continues where it stopped.',
-  );
-  const progress = localize(
-    io,
-    'These operators imitate bugs of progress, which a later request often hides:\n' +
-      "  dropped wake-up  one of a function's callers, or a callback, doesn't wake a loop\n" +
-      '  retry waits      a loop stops after one round, until something starts it again\n' +
-      "  timer not set    a periodic task runs once, or one caller doesn't set a timer again",
-  );
+  const closing = localize(io, EXIT_HELP);
+  const progress = localize(io, OPERATORS_HELP);
   program
     .command('mutants')
     .description('Make small changes to a solution, one at a time, and show which ones the suite misses.')

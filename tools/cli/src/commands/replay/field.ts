@@ -55,8 +55,8 @@ export function listStoredField(io: Io, failure: Failure, query: HistoryQuery): 
     io,
     localize(
       io,
-      "The run can't be repeated, so this list has gaps: the file keeps only the run's last changes, " +
-        'and not all of those.',
+      msg`The run can't be repeated, so this list has gaps: the file keeps only the run's last changes, and
+        not all of those.`,
     ),
     io.colors.yellow,
   );

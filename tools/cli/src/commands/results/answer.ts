@@ -171,8 +171,8 @@ async function runOf(
   if (failure !== undefined) return failure;
   if (paths.length === 0 || (config === undefined && results.hasSecretSeeds))
     throw new UsageError(
-      'The results have no file for this run. To repeat it, add the submissions and the settings that you graded ' +
-        'with, as in "submissions --config grading.yaml".',
+      msg`The results have no file for this run. To repeat it, add the submissions and the settings that
+        you graded with, as in "submissions --config grading.yaml".`,
     );
   const labs = await usableLabs();
   const options = {

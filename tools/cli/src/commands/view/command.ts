@@ -3,14 +3,14 @@ import { localize, type Io } from '../../terminal/io.ts';
 import { forceOption, referenceOption, trustOption, whatIfOption } from '../../terminal/options.ts';
 import type { ViewOptions } from './view.ts';
 
+const TEST_ID_HELP =
+  "If you pass a test id such as raft/C/figure-8, the page shows that test's run for the given --seed,\n" +
+  'even if it passes. With --serve, you can drop or delay a message, crash a node or fire a timer early,\n' +
+  'and see where the runs diverge. The page is served only on this machine, until you press Ctrl-C.';
+
 /** Adds `lockstep view`. */
 export function addView(program: Command, io: Io, settle: (status: number) => void): void {
-  const closing = localize(
-    io,
-    "If you pass a test id such as raft/C/figure-8, the page shows that test's run for the given --seed,\n" +
-      'even if it passes. With --serve, you can drop or delay a message, crash a node or fire a timer early,\n' +
-      'and see where the runs diverge. The page is served only on this machine, until you press Ctrl-C.',
-  );
+  const closing = localize(io, TEST_ID_HELP);
   program
     .command('view')
     .description('Replay a failure and show it as a web page that explains what happened and why.')

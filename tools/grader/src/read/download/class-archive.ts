@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { SizeLimitError, readLimited } from '@lockstep/files';
 import { isUtf8 } from 'node:buffer';
 import { existsSync, statSync } from 'node:fs';
@@ -59,7 +60,7 @@ export function filesIn(path: string): UnzipFileInfo[] {
       filenameDecoder,
       filter: (file) => {
         if (files.push(file) > CLASS_ZIP_LIMITS.entries)
-          throw new SizeLimitError(`${path} has too many files.`);
+          throw new SizeLimitError(msg`${path} has too many files.`);
         return false;
       },
     });
