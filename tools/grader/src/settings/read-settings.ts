@@ -94,6 +94,12 @@ function sentenceOn(issue: $ZodIssue): Text {
   const kind = issue.code === 'invalid_type' ? KINDS[issue.expected] : undefined;
   if (kind !== undefined) return msg`expected ${kind}; docs/grading.md has an example.`;
   if (issue.code === 'invalid_union') return 'this value has the wrong form; docs/grading.md has an example.';
+  if (issue.code === 'invalid_value') {
+    const values = issue.values.map((value) => JSON.stringify(value)).join('|');
+    return issue.values.length === 1
+      ? msg`Invalid input: expected ${values}.`
+      : msg`Invalid option: expected one of ${values}.`;
+  }
   if (issue.code !== 'unrecognized_keys') return `${issue.message}.`;
   const keys = issue.keys.map((key) => `"${key}"`).join(', ');
   const problem = issue.keys.length > 1 ? msg`Unrecognized keys: ${keys}` : msg`Unrecognized key: ${keys}`;

@@ -5,6 +5,7 @@ import { readSubmission } from '@lockstep/test-harness/runner';
 import { expect, test } from 'vitest';
 import { makeTar, type ArchiveEntry } from '../../../../test-harness/runner/test/submission/make-archive.ts';
 import { temporaryFolder } from './support.ts';
+import { inEnglish } from '../in-english.ts';
 
 const ENTRY: ArchiveEntry = { name: 'relay.ts', content: 'export default () => ({});' };
 const ESCAPED = { name: 'lib/escaped.ts', content: 'x' };
@@ -29,7 +30,7 @@ test.each(ATTACKS)('the archive reader keeps $leaves from being written', async 
   const outside = temporaryFolder();
   const path = join(outside, 'in.tar');
   writeFileSync(path, makeTar(entries));
-  expect(await readSubmission({ name: 'in', path })).toMatchObject({
+  expect(inEnglish(await readSubmission({ name: 'in', path }))).toMatchObject({
     ok: false,
     message: expect.stringMatching(refusal) as string,
   });
