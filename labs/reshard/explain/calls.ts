@@ -9,7 +9,7 @@ export const MAX_LISTED_CALLS = 4;
 /** Two values count as equal if they begin with this many equal characters. */
 const COMPARED_LENGTH = 1000;
 
-const CONFIG_NUMBER = /^(?:config(?:uration)?)?num(?:ber)?$/i;
+const CONFIG_NUMBER = /^(?:(?:config(?:uration)?)?num(?:ber)?|epoch)$/i;
 
 const WRONG_LEADER = /wrong.?leader|not.?leader/i;
 
@@ -18,15 +18,21 @@ export function isInShardGroup(node: string): boolean {
   return (groupOf(node) ?? 0) > 0;
 }
 
+/** True for a machine with clerks. */
+export function isClerk(node: string): boolean {
+  return /^c\d/.test(node);
+}
+
 /** True if a call arrived, and wasn't turned away by a follower. Most calls only search for the leader. */
 export function reachedLeader({ received, reply }: SentFact): boolean {
-  if (received === undefined) return false;
-  for (const [name, value] of fieldsOf(reply?.value)) {
-    // A follower replies with `Err: "ErrWrongLeader"`, or with `WrongLeader: true`.
-    if (typeof value === 'string' && WRONG_LEADER.test(value)) return false;
-    if (value === true && WRONG_LEADER.test(name)) return false;
-  }
-  return true;
+  return received !== undefined && !isRedirect(reply?.value);
+}
+
+/** True for a follower's reply, such as `Err: "ErrWrongLeader"` or `WrongLeader: true`. */
+export function isRedirect(reply: unknown): boolean {
+  return fieldsOf(reply).some(([name, value]) =>
+    typeof value === 'string' ? WRONG_LEADER.test(value) : value === true && WRONG_LEADER.test(name),
+  );
 }
 
 /** Reports whether a call's reply contains a string that matches. */

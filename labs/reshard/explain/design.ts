@@ -6,6 +6,7 @@ import { configNumberOf, contentsOf, listCalls, MAX_LISTED_CALLS } from './calls
 
 /** A shard's story, up to the end of a failed operation. */
 export interface ShardHistory {
+  readonly shard: number;
   /** The calls that no clerk made, and those of them that moved the shard. */
   readonly calls: readonly SentFact[];
   readonly moves: readonly SentFact[];

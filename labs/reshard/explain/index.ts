@@ -3,26 +3,38 @@
  * value, for example, we show who has owned the key's shard, and the calls that moved it between them.
  */
 import { explainAnomaly, findAnomaly, leadOf, namedOperations } from '@lockstep/test-harness/explain';
-import { observationsOf, outcomesOf, StoreRun } from '@lockstep/test-harness/explain';
+import { keysOf, namedIn, outcomesOf, StoreRun } from '@lockstep/test-harness/explain';
 import type { FailedRun, Finding, Operation } from '@lockstep/test-harness/explain';
 import type { AwaitedCall } from '../src/cluster.ts';
 import { groupOf, serversOf } from '../src/names.ts';
 import type { ReshardObservation } from '../src/seen.ts';
 import { isAbout } from '../src/words.ts';
-import { replyMatches } from './calls.ts';
-import { explainCrash } from './crash.ts';
-import { movedByController, type Design } from './design.ts';
+import { arrivalsOf, describeArrival } from './arrivals.ts';
+import { isClerk, MAX_LISTED_CALLS, replyMatches } from './calls.ts';
+import { recordedControllers } from './controllers.ts';
+import type { Design } from './design.ts';
 import { explainShard } from './shard.ts';
+import { explainUnknownOutcome } from './store-calls.ts';
 
 /** The report lists the waits of this last part of the run, in ms. */
 const RECENT_MS = 5000;
 
 /** Explains a failure in TypeScript, where the record has the results of all queries. */
 export function* explainReshard(failed: FailedRun<ReshardObservation>): Iterable<Finding> {
-  const configs = observationsOf(failed, 'told').flatMap(({ seen }) => seen.config ?? []);
   const nodes = new Set(failed.facts.map(({ node }) => node));
-  yield* explainShards(failed, [...nodes], movedByController(configs));
-  if (isAbout(failed.violation, 'configurations')) yield* explainCrash(failed);
+  yield* explainShards(failed, [...nodes], recordedControllers(failed));
+  yield* explainUnknownOutcome(failed);
+  yield* explainKeptData(failed);
+}
+
+/** If a group has kept a shard that moved away, shows the last requests that it got from anyone but a clerk. */
+function explainKeptData(failed: FailedRun): Finding[] {
+  const gid = namedIn(failed.violation, 'gid');
+  if (!isAbout(failed.violation, 'snapshot size') || typeof gid !== 'number') return [];
+  const store = new StoreRun(failed, [serversOf(gid)]);
+  const requests = store.calls.filter(({ node, to }) => !isClerk(node) && groupOf(to) === gid);
+  const arrivals = arrivalsOf(store, requests).slice(-MAX_LISTED_CALLS);
+  return [{ evidence: arrivals.toReversed().map((arrival) => describeArrival(arrival)) }];
 }
 
 /** Explains a wrong result, a wrong configuration, or a call that doesn't return. */
@@ -56,7 +68,14 @@ export function* explainShards(
 function failedOperation(store: StoreRun): Operation | undefined {
   const awaited = leadOf<AwaitedCall>(store.run, 'awaited');
   if (awaited === undefined) return namedOperations(store).at(-1);
-  return store.operations.find(({ called }) => called.node === awaited.node && called.atMs >= awaited.atMs);
+  const begun = store.operations.filter(
+    ({ called }) => called.node === awaited.node && called.atMs >= awaited.atMs,
+  );
+  // A machine may begin operations on several keys at the same instant.
+  const text = String(namedIn(store.run.violation, 'operation'));
+  return (
+    begun.find(({ input }) => keysOf(input).some((key) => text.includes(JSON.stringify(key)))) ?? begun[0]
+  );
 }
 
 /** Shows the answers that a waiting clerk or controller kept getting. */

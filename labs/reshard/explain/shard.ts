@@ -5,15 +5,17 @@
 import { factsOf, hasString, keysOf, noteAt, quote } from '@lockstep/test-harness/explain';
 import type { Evidence, Finding, Operation, SentFact, StoreRun } from '@lockstep/test-harness/explain';
 import { groupOf } from '../src/names.ts';
-import { configNumberOf, contentsOf, isInShardGroup, lastOfEach, listCalls } from './calls.ts';
-import { mentionsShard, MAX_LISTED_CALLS, reachedLeader, replyMatches } from './calls.ts';
+import { arrivalsOf, describeShardArrivals } from './arrivals.ts';
+import { isClerk, isInShardGroup, mentionsShard, reachedLeader } from './calls.ts';
 import type { Design } from './design.ts';
 import { say } from './words.ts';
 
 /** How many of a shard's owners a report names. */
 const MAX_GROUPS = 3;
 
-const CLERK = /^c\d/;
+/** Two moves of a shard take six requests. The last move matters most. */
+const MAX_ARRIVALS = 6;
+const MAIN_ARRIVALS = 3;
 
 /** A group that got the shard, and the number of the configuration in which it did. */
 type Owner = { readonly number: number; readonly gid: number };
@@ -27,14 +29,15 @@ export function* explainShard(
   const [key = ''] = keysOf(input);
   const shard = design.shardOf(key);
   const untilMs = returned?.atMs ?? Infinity;
-  const internalCalls = store.calls.filter(({ node, atMs }) => !CLERK.test(node) && atMs <= untilMs);
+  const internalCalls = store.calls.filter(({ node, atMs }) => !isClerk(node) && atMs <= untilMs);
   const callsToGroups = internalCalls.filter(({ to }) => isInShardGroup(to));
   if (callsToGroups.length === 0 && wentToSeveralGroups(store, key))
     yield { evidence: [say('never moved', {})] };
 
-  const moves = callsToGroups.filter((call) => reachedLeader(call) && isAboutShard(call, shard, key));
-  yield* explainLateCall(moves);
-  yield listCalls(withoutRetries(moves).slice(-MAX_LISTED_CALLS));
+  const requests = callsToGroups.filter((call) => isAboutShard(call, shard, key));
+  const moves = requests.filter(reachedLeader);
+  const arrivals = describeShardArrivals(arrivalsOf(store, requests, untilMs), MAX_ARRIVALS);
+  yield { evidence: arrivals.slice(0, MAIN_ARRIVALS) };
 
   const owners = ownersOf(design, shard);
   const owner = owners.at(-1);
@@ -43,8 +46,9 @@ export function* explainShard(
   const movedMs = moves.at(-1)?.atMs ?? 0;
   yield { evidence: [history, ...describeRestarts(store, owner?.gid, movedMs, untilMs)] };
 
-  const story = { calls: internalCalls, moves, ownedSince: owner?.number ?? 0, untilMs };
+  const story = { shard, calls: internalCalls, moves, ownedSince: owner?.number ?? 0, untilMs };
   yield* design.explainUnfinished(store, story);
+  yield { evidence: arrivals.slice(MAIN_ARRIVALS) };
 }
 
 function wentToSeveralGroups(store: StoreRun, key: string): boolean {
@@ -55,14 +59,6 @@ function wentToSeveralGroups(store: StoreRun, key: string): boolean {
 
 function isAboutShard({ value, reply }: SentFact, shard: number, key: string): boolean {
   return mentionsShard(value, shard) || hasString([value, reply?.value], key);
-}
-
-/** Keeps the last of equal calls between two groups. Any server of a group may send or receive a retry. */
-function withoutRetries(calls: readonly SentFact[]): SentFact[] {
-  return lastOfEach(calls, ({ node, to, method, value, reply }) => {
-    const sender = groupOf(node) ?? node;
-    return [sender, groupOf(to), method, contentsOf([value, reply?.value])].join();
-  });
 }
 
 function ownersOf({ configs }: Design, shard: number): Owner[] {
@@ -87,25 +83,4 @@ function describeRestarts(
   if (last === undefined) return [];
   const servers = [...new Set(boots.map(({ node }) => node))];
   return [noteAt(last, say('rebooted', { servers }))];
-}
-
-/** Finds the last step of a move that a group accepted from one controller, although another was already past it. */
-function explainLateCall(moves: readonly SentFact[]): Finding[] {
-  const fromControllers = moves.filter(({ node }) => groupOf(node) === undefined);
-  const accepted = fromControllers.filter((call) => replyMatches(call, /^(?:ok|done)$/i));
-  for (const [i, call] of [...accepted.entries()].reverse()) {
-    const newer = accepted.slice(0, i).findLast((earlier) => supersedes(earlier, call));
-    if (newer === undefined || call.received === undefined) continue;
-    const values = { gid: groupOf(call.to) ?? 0, method: call.method, number: configNumberOf(newer) };
-    return [listCalls([call]), { evidence: [noteAt(call.received, say('came late', values))] }];
-  }
-  return [];
-}
-
-/** Reports whether another controller's earlier call to the same group had made this call obsolete. */
-function supersedes(earlier: SentFact, call: SentFact): boolean {
-  if (earlier.node === call.node || groupOf(earlier.to) !== groupOf(call.to)) return false;
-  if (configNumberOf(earlier) > configNumberOf(call)) return true;
-  // Within one configuration, only a second install does harm: it overwrites what clerks have written since.
-  return configNumberOf(earlier) === configNumberOf(call) && /install/i.test(call.method);
 }
