@@ -71,17 +71,18 @@ async function bootServer(
 ): Promise<Server> {
   const { host } = context;
   const { hasSnapshots = false }: Settings = context.settings;
-  await eraseIfDestroyed(host);
   const peers = serversOf(group).filter((id) => id !== host.id);
   const below = new ObservedRaft(context, peers);
+  await eraseIfDestroyed(host, below);
   const place = { group, peers: [...peers], firstShards: group === 1 ? upTo(SHARDS) : [] };
   const options = hasSnapshots ? { maxLogBytes: MAX_LOG_BYTES } : {};
   const made = await server(host.scope(STORE_SCOPE), place, { raft: below.start }, options);
   return new Server(host, below, inspector(made, context.show));
 }
 
-async function eraseIfDestroyed(host: Host): Promise<void> {
+async function eraseIfDestroyed(host: Host, below: ObservedRaft): Promise<void> {
   if ((await host.scope(DESTROYED).disk.read(DESTROYED)) === undefined) return;
+  below.record({ kind: 'log erased' });
   // The mark goes last, so a crash can't leave half of the data.
   for (const scope of [RAFT_SCOPE, STORE_SCOPE, DESTROYED]) {
     const { disk } = host.scope(scope);

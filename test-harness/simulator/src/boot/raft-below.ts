@@ -27,6 +27,7 @@ export interface DeliveryEvent extends Observation {
 export type RaftUse =
   | { readonly kind: 'started'; readonly index: number; readonly term: number }
   | { readonly kind: 'read index' | 'lease' }
+  | { readonly kind: 'log erased' }
   | { readonly kind: 'snapshot taken' | 'snapshot restored'; readonly index: number; readonly data: unknown };
 
 /** A service has started its log. Only the record of a failed run has this observation. */

@@ -16,6 +16,7 @@ function runOf(facts: readonly object[], violation: object = {}): FailedRun<neve
 describe('the log below a store', () => {
   const see = (node: string, seen: object): object => ({ kind: 'seen', node, seen });
   const start = (node: string, peer: string): object => see(node, { kind: 'log started', peers: [peer] });
+  const erase = (node: string): object => see(node, { kind: 'log erased' });
   const lead = (node: string): object => see(node, { kind: 'status', term: 3, isLeader: true });
   const apply = (node: string, index: number, command?: object): object => ({
     kind: 'applied',
@@ -32,6 +33,7 @@ describe('the log below a store', () => {
     ['order', [apply('n1', 1, { a: 1, b: 2 })]],
     ['rollback', [apply('n1', 2, {}), apply('n1', 1)]],
     ['leaders', [lead('n2')]],
+    ['leaders', [erase('n1'), erase('n1'), erase('n2'), ...before, lead('n2')]],
   ])('is accused for %s', (id, facts) => {
     expect(brokenLog(runOf([...before, ...facts]))[0]?.summary?.id).toBe(`store/log/${id}`);
   });
@@ -39,6 +41,7 @@ describe('the log below a store', () => {
   it.each([
     ['a restart', [start('n1', 'n2'), apply('n1', 1, { b: 2, a: 1 })]],
     ['a snapshot', [apply('n2', 5), apply('n2', 6, {})]],
+    ['erased disks', [erase('n2'), start('n2', 'n1'), lead('n2'), apply('n2', 1, {})]],
     ['another group', [start('n3', 'n4'), lead('n3'), apply('n3', 1, {})]],
     ["the store's early snapshot", [see('n1', { kind: 'snapshot taken', index: 2 }), apply('n1', 3, {})]],
   ])("isn't accused for %s", (_, facts) => {

@@ -12,7 +12,7 @@ import { say } from './words.ts';
 
 /** What one server's log has delivered since it started. */
 interface Log {
-  /** The servers that share this log. A sharded store has several logs. */
+  /** The servers that share this log. A sharded store has several logs, and erased disks begin a new one. */
   readonly group: string;
   lastIndex: number;
 }
@@ -22,12 +22,16 @@ export function brokenLog({ facts, endMs }: FailedRun<LogStarted | RaftUse | Sta
   // A store in another language starts its own log, which we can't see.
   if (!facts.some(({ kind }) => kind === 'applied')) return [];
   const logs = new Map<NodeId, Log>();
+  /** How many logs each server has lost. An erasure that is repeated after a crash counts once. */
+  const lostLogs = new Map<NodeId, number>();
   const firstEntries = new Map<string, AppliedFact>();
   const firstLeaders = new Map<string, Stamp>();
   for (const fact of facts) {
     const seen = fact.kind === 'seen' ? fact.seen : undefined;
+    if (seen?.kind === 'log erased' && logs.delete(fact.node))
+      lostLogs.set(fact.node, (lostLogs.get(fact.node) ?? 0) + 1);
     if (seen?.kind === 'log started') {
-      const group = [fact.node, ...seen.peers].sort().join();
+      const group = `${[fact.node, ...seen.peers].sort().join()} ${lostLogs.get(fact.node) ?? 0}`;
       logs.set(fact.node, { group, lastIndex: 0 });
     }
     const log = logs.get(fact.node);
