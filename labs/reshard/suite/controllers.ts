@@ -3,8 +3,9 @@ import type { Cluster, Pending } from '../src/cluster.ts';
 import { toggled } from '../src/config.ts';
 import { Controller, MAX_CALLS } from '../src/controller.ts';
 import { upTo } from '../src/names.ts';
-import { broken, say } from '../src/words.ts';
+import { say } from '../src/words.ts';
 import { QUIET_MS } from '../src/workload.ts';
+import { beginDuringOutage } from './shared/faults.ts';
 import { reboot, withStore, type ShardTest, type Stage } from './shared/test.ts';
 
 const clients = ['admin', 'c1', 'ctl1', 'ctl2'];
@@ -38,20 +39,15 @@ async function supersede(cluster: Cluster, down: number): Promise<[successor: Co
   return [successor, change];
 }
 
-/** Lets two controllers propose different configurations with one number. After one's head start, they take turns. */
-async function race(stage: Stage, headStarts: readonly number[], losesReplies: boolean): Promise<void> {
-  const { cluster, world, admin, load } = stage;
-  const shards = world.draw.sample([...load.keys.keys()], 2);
-  await cluster.start(2, 3);
-  for (const headStart of headStarts) {
-    const before = await admin.query();
-    const rivals = [];
-    for (const i of [0, 1]) {
-      const controller = await Controller.on(cluster, `ctl${i + 1}`);
-      const config = toggled(await controller.query(), 2 + i, shards.slice(i, i + 1));
-      await controller.allow(0);
-      rivals.push({ controller, config, change: await controller.propose(config) });
-    }
+/** Decides the order of the rivals' calls. Each rival has begun its change, and is stopped before its first call. */
+type Schedule = (
+  stage: Stage,
+  rivals: readonly { controller: Controller; change: Pending }[],
+) => Promise<void>;
+
+/** After the first rival's head start, the two take turns. */
+function inTurns(headStart: number, losesReplies = false): Schedule {
+  return async ({ cluster, world }, rivals) => {
     const mayLose = new Set(losesReplies ? rivals.map(({ change }) => change.node) : []);
     for (const turn of upTo(headStart + 6))
       for (const { controller, change } of turn < headStart
@@ -65,6 +61,41 @@ async function race(stage: Stage, headStarts: readonly number[], losesReplies: b
         if (isLost) world.network.unblock(call.to, change.node);
         if (isLost) await world.sleep(QUIET_MS / 4);
       }
+  };
+}
+
+/** The first rival makes some calls. It goes on only once the second is about to move a shard, and finishes first. */
+function interruptedAfter(calls: number): Schedule {
+  return async ({ cluster }, [first, second]) => {
+    if (first === undefined || second === undefined) return;
+    for (const _ of upTo(calls)) {
+      await first.controller.allow(1);
+      await first.controller.delayed(first.change);
+    }
+    await second.controller.stopAtMove(second.change, 0);
+    await first.controller.allow(Infinity);
+    // A loser may wait for the winner.
+    await cluster.allowTime(QUIET_MS, () => 'result' in first.change);
+  };
+}
+
+const HEAD_STARTS = upTo(6).map((calls) => inTurns(calls));
+
+/** For each schedule, lets two controllers propose different configurations with one number. */
+async function race(stage: Stage, schedules: readonly Schedule[]): Promise<void> {
+  const { cluster, world, admin, load } = stage;
+  const shards = world.draw.sample([...load.keys.keys()], 2);
+  await cluster.start(2, 3);
+  for (const schedule of schedules) {
+    const before = await admin.query();
+    const rivals = [];
+    for (const i of [0, 1]) {
+      const controller = await Controller.on(cluster, `ctl${i + 1}`);
+      const config = toggled(await controller.query(), 2 + i, shards.slice(i, i + 1));
+      await controller.allow(0);
+      rivals.push({ controller, config, change: await controller.propose(config) });
+    }
+    await schedule(stage, rivals);
     for (const { controller } of rivals) await controller.allow(Infinity);
     for (const { change } of rivals) await cluster.end(change);
     // MIT accepts it if both give up, or if the winner leaves its work to the next controller.
@@ -77,23 +108,10 @@ async function race(stage: Stage, headStarts: readonly number[], losesReplies: b
 }
 
 /** Lets group `gid` join or leave, while group `down` is stopped for `ms`. */
-async function changeDuringOutage(
-  { cluster, admin }: Stage,
-  gid: number,
-  down: number,
-  ms: number,
-): Promise<void> {
+async function changeDuringOutage(stage: Stage, gid: number, down: number, ms: number): Promise<void> {
+  const { cluster, admin } = stage;
   const next = await admin.toggled(gid);
-  cluster.stop(down);
-  const change = await admin.begin({
-    method: 'changeTo',
-    config: next,
-    isTimed: true,
-  });
-  await cluster.world.sleep(ms);
-  if ('result' in change)
-    cluster.world.fail(broken('configurations/too early', { operation: change.operation, gid: down }));
-  await cluster.start(down);
+  const change = await beginDuringOutage(stage, next, down, ms);
   await cluster.end(change, RESUME_MS - (await awaitElections(cluster)));
   await admin.expect('changeTo', next);
 }
@@ -176,7 +194,13 @@ export const rivals: ShardTest = {
     'shards, and both must return.',
   gids: [1, 2, 3],
   clients,
-  run: withStore((stage) => race(stage, upTo(6), false)),
+  run: withStore((stage) => race(stage, HEAD_STARTS)),
+};
+
+/** Adds a long pause after each of the first calls, such as between a check and a write. Go doesn't run this. */
+export const interruptedRivals: ShardTest = {
+  ...rivals,
+  run: withStore((stage) => race(stage, [...HEAD_STARTS, ...[1, 2, 3, 4].map(interruptedAfter)])),
 };
 
 export const raceLostReplies: ShardTest = {
@@ -187,7 +211,12 @@ export const raceLostReplies: ShardTest = {
     "controller can't assume that it has won.",
   gids: [1, 2, 3],
   clients,
-  run: withStore((stage) => race(stage, [0, 0, 1, 2], true)),
+  run: withStore((stage) =>
+    race(
+      stage,
+      [0, 0, 1, 2].map((calls) => inTurns(calls, true)),
+    ),
+  ),
 };
 
 export const reconnected: ShardTest = {

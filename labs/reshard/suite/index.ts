@@ -62,7 +62,7 @@ export const parts = [
     [moves.restart, 2],
     [moves.unaffected, 2],
     [moves.clerks, 2],
-    [moves.lostReply, 2],
+    [moves.lostAndOvertaken, 2],
     [moves.manyGroups, 3],
     [moves.clerksUnreliable, 2],
     [lateRequests, 2],
@@ -81,7 +81,7 @@ export const parts = [
   ]),
   part('C', 'Concurrent controllers', [
     [small.numberTaken, 2],
-    [controllers.rivals, 4],
+    [controllers.interruptedRivals, 4],
     [controllers.raceLostReplies, 3],
     [controllers.reconnected, 2],
     [small.departedGroup, 1],

@@ -1,8 +1,9 @@
 /* Part A: one controller, which never fails. */
-import { movedShards } from '../src/config.ts';
+import { movedShards, shardsOf } from '../src/config.ts';
 import { Controller } from '../src/controller.ts';
 import { upTo } from '../src/names.ts';
 import { broken } from '../src/words.ts';
+import { overtakeWrite } from './shared/faults.ts';
 import { withStore, type ShardTest, type Stage } from './shared/test.ts';
 
 /** MIT demands 100 Gets in 4 s, but looks at the clock only after about every twentieth. */
@@ -16,6 +17,17 @@ async function comeAndGo({ admin, load }: Stage): Promise<void> {
       for (const gid of [2, 3]) await admin.leave(gid);
     },
     load.keys.slice(5, 9),
+  );
+}
+
+async function moveAfterLostReplies({ cluster, admin, load }: Stage): Promise<void> {
+  await cluster.start(2);
+  await cluster.leaderOf(2);
+  const next = await admin.toggled(2);
+  await load.withLostReplies(
+    1,
+    load.keysIn(next, 2).slice(0, 3),
+    async () => void (await admin.changeTo(next)),
   );
 }
 
@@ -139,7 +151,7 @@ export const unaffected: ShardTest = {
   title: 'Shards that stay',
   about:
     "A group joins, leaves, and joins again with empty disks. Meanwhile, a get on a shard that doesn't " +
-    'move may take 50 ms on average.',
+    'move must take at most 50 ms on average.',
   gids: [1, 2],
   isTimed: true,
   run: withStore(async ({ cluster, world, admin, load }) => {
@@ -195,22 +207,25 @@ export const clerksUnreliable: ShardTest = {
   run: withStore(comeAndGo),
 };
 
-export const lostReply: ShardTest = {
+/** A write takes effect, but its reply is lost and its shard moves. Each language describes this in its own terms. */
+export const lostReply: Omit<ShardTest, 'title' | 'about'> = {
   id: 'lost-reply',
-  title: 'A write just before its shard moves',
-  about:
-    'A write takes effect, but its reply is lost and its shard moves. The new owner finds the key at another ' +
-    'version. The clerk must not report that nothing was written.',
   gids: [1, 2],
   clients: ['admin', 'c1', 'c2'],
-  run: withStore(async ({ cluster, admin, load }) => {
-    await cluster.start(2);
-    await cluster.leaderOf(2);
-    const next = await admin.toggled(2);
-    await load.withLostReplies(
-      1,
-      load.keysIn(next, 2).slice(0, 3),
-      async () => void (await admin.changeTo(next)),
-    );
+  run: withStore(moveAfterLostReplies),
+};
+
+/** Adds a clerk with several writes in flight. MIT's clerks are sequential, so Go doesn't run this. */
+export const lostAndOvertaken: ShardTest = {
+  ...lostReply,
+  title: 'Retried writes',
+  about:
+    "A write's reply is lost, and its shard moves. Then a clerk begins more writes while an earlier one waits " +
+    'for its retry. Each write must report its own result.',
+  run: withStore(async (stage) => {
+    await moveAfterLostReplies(stage);
+    const shards = shardsOf(await stage.admin.query(), 2);
+    for (const lost of ['request', 'reply', 'request', 'reply'] as const)
+      await overtakeWrite(stage, 2, stage.world.draw.sample(shards, 2), lost);
   }),
 };

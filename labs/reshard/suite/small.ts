@@ -4,7 +4,13 @@ import { Controller, MAX_CALLS } from '../src/controller.ts';
 import { upTo } from '../src/names.ts';
 import { Workload } from '../src/workload.ts';
 import { expectDeletion } from './shared/deletion.ts';
-import { askDeposedLeader, MOMENT_MS, stayingKey, writeBehindMove } from './shared/faults.ts';
+import {
+  askDeposedLeader,
+  beginDuringOutage,
+  MOMENT_MS,
+  stayingKey,
+  writeBehindMove,
+} from './shared/faults.ts';
 import { checkLogs } from './shared/limits.ts';
 import { EMPTY_SHARDS, reboot, withStore, type ShardTest, type Stage } from './shared/test.ts';
 
@@ -85,12 +91,16 @@ export const logSize: ShardTest = {
 export const oneShard: ShardTest = {
   id: 'one-shard',
   title: 'One shard moves',
-  about: 'One shard moves to group 2, and then group 1 goes down. A new clerk must find the data at group 2.',
+  about:
+    'One shard moves to group 2, which is down at first, so changeTo must wait. Then group 1 goes down. A new ' +
+    'clerk must find the data at group 2.',
   gids: [1, 2],
   run: withStore(async (stage) => {
     const { cluster, admin, load } = stage;
     const { shard, key } = drawShard(stage);
-    await admin.changeTo(toggled(await admin.query(), 2, [shard]));
+    const next = toggled(await admin.query(), 2, [shard]);
+    await cluster.end(await beginDuringOutage(stage, next, 2, MOMENT_MS));
+    await admin.expect('changeTo', next);
     cluster.stop(1);
     await load.put(await load.reader(key), key);
   }),

@@ -1,7 +1,8 @@
 /* The faults that tests combine with a move. */
 import type { NodeId } from '@lockstep/api';
-import type { Cluster } from '../../src/cluster.ts';
+import type { Cluster, Pending } from '../../src/cluster.ts';
 import { shardsOf, type Config } from '../../src/config.ts';
+import { broken } from '../../src/words.ts';
 import type { Stage } from './test.ts';
 
 /** The test's source of the current configuration. */
@@ -39,6 +40,22 @@ export async function restartFromSnapshots(scene: MoveContext, gids = scene.gids
   await scene.cluster.restartGroups(...gids);
   for (const gid of gids) await scene.cluster.leaderOf(gid);
   await scene.world.sleep(MOMENT_MS);
+}
+
+/** Begins a change that needs group `down`, and keeps that group stopped for `ms`. The change must wait for it. */
+export async function beginDuringOutage(
+  { cluster, admin }: Stage,
+  config: Config,
+  down: number,
+  ms: number,
+): Promise<Pending> {
+  cluster.stop(down);
+  const change = await admin.begin({ method: 'changeTo', config, isTimed: true });
+  await cluster.world.sleep(ms);
+  if ('result' in change)
+    cluster.world.fail(broken('configurations/too early', { operation: change.operation, gid: down }));
+  await cluster.start(down);
+  return change;
 }
 
 /** Cuts a group's leader off from all machines but `c2`, and returns it. */
@@ -100,4 +117,30 @@ export async function writeBehindMove(
     for (const node of followers) world.network.unblock(node, leader);
   };
   await Promise.all([move(), write()]);
+}
+
+/**
+ * Loses a message of a write to the first of these shards, which are all in one group. Before the retry, the same
+ * clerk begins a write to another key in each of them.
+ */
+export async function overtakeWrite(
+  { cluster, world, load }: Stage,
+  gid: number,
+  shards: readonly number[],
+  lost: 'request' | 'reply',
+): Promise<void> {
+  const [early = ''] = shards.map((shard) => load.keys[shard]);
+  const later = shards.flatMap((shard) => cluster.keys(1)[shard] ?? []);
+  const clerk = await load.reader(early, 'c2');
+  for (const node of cluster.servers(gid)) {
+    if (lost === 'request') world.network.block('c2', node);
+    else world.network.block(node, 'c2');
+  }
+  const overtake = async (): Promise<void> => {
+    await world.sleep(MOMENT_MS / 10);
+    world.network.heal();
+    await Promise.all(later.map((key) => load.put(clerk, key)));
+  };
+  await Promise.all([load.put(clerk, early), overtake()]);
+  await load.read([early, ...later]);
 }
