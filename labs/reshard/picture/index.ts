@@ -15,7 +15,7 @@ export function picture(scene: Scene): Painter<ReshardObservation> {
   const shards = new Shards(scene, { ...rolesOf(scene.nodes), otherControllers: [], administrators: [] });
   const painter = painterOf(scene, shards, offersOf(scene, shards));
   const [id = ''] = scene.servers;
-  const store: Piece = { kind: 'machine', id, x: painter.width / 2, y: 124, radius: 18, tone: 'plain' };
+  const store = { kind: 'machine', id, x: painter.width / 2, y: 124, radius: 18, tone: 'plain' } as const;
 
   function see(fact: Fact<ReshardObservation>): boolean {
     // The other lab's painter would look for configurations in the groups' logs.
@@ -40,7 +40,22 @@ export function picture(scene: Scene): Painter<ReshardObservation> {
     }
   }
 
-  return { ...painter, see, draw: () => [...painter.draw(), store] };
+  return {
+    ...painter,
+    see,
+    draw: () => [...painter.draw().map((piece) => adapt(piece, shards, store)), store],
+  };
+}
+
+/** In this lab only the store knows the configuration. The other lab's picture shows it at groups and controllers. */
+function adapt(piece: Piece, { topology }: Shards, store: { readonly x: number; readonly y: number }): Piece {
+  const group = topology.groups.find(
+    ({ id }) => piece.id === `group ${id}` || piece.id === `shards of ${id}`,
+  );
+  if (piece.kind === 'token' && piece.id === 'latest') return { ...piece, x: store.x - 68, y: store.y };
+  if (group === undefined) return piece;
+  if (piece.kind === 'box') return { ...piece, title: sayShared('group', { id: group.id }) };
+  return piece.kind === 'row' ? { ...piece, note: undefined } : piece;
 }
 
 function offersOf(scene: Scene, shards: Shards): Offers {
