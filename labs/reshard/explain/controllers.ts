@@ -61,7 +61,7 @@ export function recordedControllers(run: Run): Design {
       const next = earlier.find(({ config }) => config.number > last.config.number);
       const writes = describeStoreWrites(store, period.fromMs, next?.atMs ?? untilMs);
       const requests = calls.filter(({ value }) => mentionsShard(value, shard));
-      return [{ evidence: [...proposed, ...faults, ...writes, ...describeUndelivered(requests, rivals)] }];
+      return [{ evidence: [...proposed, ...writes, ...faults, ...describeUndelivered(requests, rivals)] }];
     },
   };
 }

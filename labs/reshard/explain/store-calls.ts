@@ -19,9 +19,11 @@ export function describeStoreWrites({ replies }: StoreRun, fromMs: number, toMs:
   const copies = Map.groupBy(writes, ({ call }) => call.node + contentsOf(call.value));
   // Only the first copy of a write takes effect.
   const firstCopies = [...copies.values()].flatMap((same) => same.slice(0, 1));
+  // If there are too many, the rejected writes go first. They have changed nothing.
   return firstCopies
+    .toSorted((a, b) => Number(isRejection(b.value)) - Number(isRejection(a.value)))
     .slice(-MAX_LISTED_CALLS)
-    .toReversed()
+    .sort((a, b) => b.atMs - a.atMs)
     .map((reply) => {
       const { key, value, version } = operationIn(reply.call);
       const sentence = say('store write', {
