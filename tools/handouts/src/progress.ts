@@ -275,12 +275,20 @@ function doneOf(plan: Plan, states: Progress['steps'], tests: Tests, passed: Pas
 }
 
 function nextOf(
-  { steps }: Plan,
+  { steps, parts }: Plan,
   states: Progress['steps'],
   { passed, done, skipped }: Pick<Progress, 'passed' | 'done' | 'skipped'>,
 ): string | undefined {
   const reached = steps.findLastIndex(({ id }) => passed.steps.includes(id));
-  const left = steps.filter(({ id }) => !done.steps.includes(id));
+  const [opening, ...later] = parts;
+  const isPastFirstSteps =
+    opening?.tests.every(({ points }) => points === 0) === true &&
+    later.length > 0 &&
+    later.every(({ id }) => done.parts.includes(id));
+  // A run of the whole lab leaves out the first steps, and a learner who has finished has no need of them.
+  const isNeedless = ({ id, part }: PlannedStep): boolean =>
+    isPastFirstSteps && part === opening.id && states.get(id)?.state === 'open';
+  const left = steps.filter((step) => !done.steps.includes(step.id) && !isNeedless(step));
   const isLeftOut = ({ id, isOptional }: PlannedStep): boolean =>
     states.get(id)?.state === 'open' || (isOptional === true && !passed.steps.includes(id));
   const due = left.filter(({ id }) => !skipped.includes(id));

@@ -192,3 +192,11 @@ test('points are outdated while a test that has earned some is known to fail', (
     false,
   ]);
 });
+
+test('a learner who has passed all other parts is sent to a first step only if it fails', () => {
+  const plan = { ...PLAN, steps: PLAN.steps.map((step) => ({ ...step, isRequired: step.part !== '0' })) };
+  const after = (...runs: StoredRun[][]): Progress => progressOf(plan, runs.flat(), { code: 'a' });
+  const whole = ran('a', ALL.slice(1));
+  expect(after(whole).next).toBeUndefined();
+  expect(after(whole, ran('a', [T1], FAILS)).next).toBe('1');
+});
