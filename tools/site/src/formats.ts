@@ -106,6 +106,8 @@ export interface LabSummary {
   readonly isOptional?: boolean;
   readonly assignments?: readonly AssignmentSummary[] | undefined;
   readonly questions?: readonly Question[];
+  /** True if the course has this lab only because another runs on it. */
+  readonly isOnlyLayer?: true;
 }
 
 /** A step that asks a question. */

@@ -30,3 +30,7 @@ test('without assignments, the labs that are not optional have numbers', () => {
     'kv: Lab 2',
   ]);
 });
+
+test('a lab that is only a lower layer gets no card and no number', () => {
+  expect(cardsOf([lab('raft', { isOnlyLayer: true }), lab('kv')])).toEqual(['kv: Lab 1']);
+});

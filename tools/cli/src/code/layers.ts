@@ -5,6 +5,7 @@ import {
   isGoWorkFolder,
   ReferenceCache,
   workFolder,
+  type LoadedImplementation,
   type LoadedLayer,
 } from '@lockstep/runs';
 import { readWorkSettings } from '@lockstep/runs/work-settings';
@@ -46,6 +47,15 @@ export async function loadLayers(
     layers[id] = { ...layer, ...(reference && { reference }) };
   }
   return layers;
+}
+
+/** Replaces each of the student's layers with ours, if this edition has it. */
+export function onOurLayers(loaded: LoadedImplementation): LoadedImplementation {
+  const layers = Object.entries(loaded.layers).map(([id, layer]): [string, LoadedLayer] => [
+    id,
+    layer.path === undefined || layer.reference === undefined ? layer : { bundle: layer.reference },
+  ]);
+  return { ...loaded, layers: Object.fromEntries(layers) };
 }
 
 /** Lists the user's folders that {@link loadLayers} reads, for `--watch`. */

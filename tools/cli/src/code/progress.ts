@@ -78,6 +78,20 @@ export function progressOfCode({ lab, loaded }: BuiltSolution): Progress {
   return progressOf(planOf(lab), runs, versionOf(loaded));
 }
 
+/** Lists the steps that have passed, except those with a test that has passed only on other lower layers. */
+export function stepsPassedOnLayers(built: BuiltSolution): string[] {
+  const { lab, loaded } = built;
+  const folder = folderOf(loaded);
+  const runs = folder === undefined ? [] : storedRuns(lab, folder, loaded.layers);
+  const { layers } = versionOf(loaded);
+  const isOfOtherLayers = (test: string): boolean => {
+    const passes = runs.filter((run) => run.test === test && run.status === 'pass');
+    return passes.length > 0 && passes.every((run) => (run.layers ?? layers) !== layers);
+  };
+  const doubted = plannedSteps(lab).filter(({ tests }) => tests.some(isOfOtherLayers));
+  return progressOfCode(built).passed.steps.filter((id) => !doubted.some((step) => step.id === id));
+}
+
 /** Returns a folder's progress as of its last test, without building its code. */
 export function progressInFolder(lab: LabInfo, folder: string): Progress {
   const runs = storedRuns(lab, folder);

@@ -20,5 +20,9 @@ export function filesToEdit(io: Io, lab: LabInfo, steps: readonly Step[], folder
   const hasEntry = ours.length === 0 || others.length < ours.length;
   const files = new Set(hasEntry ? [lab.entry, ...others] : others);
   const paths = [...files].map((file) => shortPath(join(folder, file)));
-  return new Intl.ListFormat(io.page?.tag ?? 'en').format(paths);
+  const parts = new Intl.ListFormat(io.page?.tag ?? 'en').formatToParts(paths);
+  // A conjunction in Chinese comes without the spaces that it needs between Latin names.
+  return parts
+    .map(({ type, value }) => (type === 'literal' ? value.replace(/^\p{Letter}+$/u, ' $& ') : value))
+    .join('');
 }

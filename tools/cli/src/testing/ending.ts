@@ -148,10 +148,10 @@ function showNext(io: Io, lab: LabInfo, { tests }: SuiteReport, { impl }: TestRe
 function notesOnLayers({ lab, loaded, options }: SuiteRun): Text[] {
   const code = loaded.bundle.js.replace(/^\s*(\/\/|\/?\*).*/gm, '');
   const isOwn = scoringOf(lab).layers === 'own';
+  // A lab's first steps don't use the lower layers yet. Code may know a further layer by another name, such as `store`.
+  const isUsed = loaded.lab.dialect !== undefined || lab.layers.some((id) => code.includes(id));
+  if (options.impl === undefined || !isUsed) return [];
   return Object.entries(loaded.layers).flatMap(([id, { path, lab: other }]) => {
-    // A lab's first steps don't use the lower layer yet.
-    const isUsed = loaded.lab.dialect !== undefined || code.includes(id);
-    if (options.impl === undefined || !isUsed) return [];
     if (lab.course === undefined)
       return (path ?? other) === undefined
         ? [msg`This ran on our ${id}. To use yours, add --with ${id}=FOLDER`]

@@ -7,7 +7,7 @@ import { useLoaded, useSite } from './context.ts';
 import { Assignments } from './home/assignments.tsx';
 import { FamousFailure } from './home/failure.tsx';
 import { LabCard, ProgressBar } from './home/lab-card.tsx';
-import { labsInOrder } from './home/lab-order.ts';
+import { labsInOrder, offeredLabs } from './home/lab-order.ts';
 import { Method } from './home/method.tsx';
 import { hasOwnLesson } from './lesson/link.ts';
 import { ChallengeName } from './playground/page.tsx';
@@ -57,7 +57,7 @@ export function Home({ failure }: { readonly failure: string | undefined }): VNo
 }
 
 function Pitch(): VNode {
-  const { labs } = useSite();
+  const labs = offeredLabs(useSite().labs);
   const first = labs.find(({ id }) => id === 'raft') ?? labs[0];
   const all = labsInOrder(labs).map(labProgressOf);
   const started = all.filter(({ isStarted }) => isStarted);
@@ -104,7 +104,7 @@ function Pitch(): VNode {
 }
 
 function Facts(): VNode {
-  const main = useSite().labs.filter(({ isOptional }) => isOptional !== true);
+  const main = offeredLabs(useSite().labs).filter(({ isOptional }) => isOptional !== true);
   const hours = main.flatMap((lab) => lab.hours ?? []);
   const range = [...new Set([Math.min(...hours), Math.max(...hours)])].join('–');
   const steps = main.flatMap((lab) => lab.steps).length;
@@ -171,7 +171,7 @@ function Labs(): VNode {
 }
 
 function Lessons(): VNode | null {
-  const taught = useSite().labs.filter(hasOwnLesson);
+  const taught = offeredLabs(useSite().labs).filter(hasOwnLesson);
   return taught.length === 0 ? null : (
     <section>
       <h2>{say('Understand each system before you write it')}</h2>

@@ -4,13 +4,14 @@ import type { VNode } from 'preact';
 import { QUESTIONS } from '@lockstep/handouts/course';
 import { questionId, stopId, type LabSummary, type Question } from '../formats.ts';
 import { useSite } from './context.ts';
+import { offeredLabs } from './home/lab-order.ts';
 import { isStepDone, useProgressOf } from './progress.ts';
 import { hasPassed } from './stops.tsx';
 import { WORKSPACES } from './work.ts';
 
 /** The labs whose handouts ask questions. */
 export function useLabsWithQuestions(): LabSummary[] {
-  return useSite().labs.filter(({ questions = [] }) => questions.length > 0);
+  return offeredLabs(useSite().labs).filter(({ questions = [] }) => questions.length > 0);
 }
 
 /** The address of a question. Without our solution to the earlier steps, it can be answered only in the lab. */

@@ -218,17 +218,21 @@ function givenReferences(
 
 /** A reference stays in the course's Git history, so the teacher must ask for it. Students may have it already. */
 function refuseUnaskedReferences(
-  { below }: Edition,
+  { own, below }: Edition,
   given: readonly LabInfo[],
   previous: PreviousCourse,
 ): void {
   const unasked = below.filter((lab) => !given.includes(lab) && !previous.references.includes(lab));
   if (unasked.length === 0) return;
   const ids = unasked.map(({ id }) => id).join(',');
+  const advice = msg`This course's labs build on ${ids}. If students will ever write such a lab, add it to the course
+      with --labs, or as an assignment, which may have "released: false". To give them our solution as readable
+      JavaScript instead, add --reference ${ids}.`;
+  const revealed = own.filter((lab) => unasked.some((other) => sharesCode(other, lab))).map(({ id }) => id);
+  if (revealed.length === 0) throw new UsageError(advice);
   throw new UsageError(
-    msg`This course's labs build on ${ids}. If students will ever write it, add it to the course with --labs,
-        or as an assignment, which may have "released: false". To give them our solution as readable JavaScript
-        instead, add --reference ${ids}.`,
+    msg`${advice} That code contains part of our solution to ${revealed.join(', ')}, so it also needs
+        --with-shared-code.`,
   );
 }
 
@@ -287,7 +291,9 @@ export function handoutsOf(
   for (const page of STUDENT_PAGES.filter((one) => existsSync(join(REPO_ROOT, one))))
     texts.set(page, studentPage(readText(join(REPO_ROOT, page))));
   // Paxos and Zab have Raft's limits, even in a course without Raft.
-  for (const id of importedLabs(REPO_ROOT, labs)) {
+  const isNeeded = (id: string): boolean =>
+    labs.some((lab) => lab.id === id) || texts.values().some((text) => text.includes(`../${id}/limits`));
+  for (const id of importedLabs(REPO_ROOT, labs).filter(isNeeded)) {
     const folder = join(REPO_ROOT, 'labs', id);
     for (const name of readdirSync(folder).filter(isLimitsPage))
       texts.set(`labs/${id}/${name}`, handoutText(readText(join(folder, name)), { id }, labs));

@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { plannedSteps } from '../../code/progress.ts';
 import { findLabOrAssignment, usableLabs } from '../../labs/choose.ts';
 import { isLabInGo } from '../../labs/go-course.ts';
+import { isOnlyLayer } from '../../labs/offered-labs.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { formatPoints, renderTable } from '../../terminal/table.ts';
@@ -56,7 +57,8 @@ export async function labs(
   only?: string,
 ): Promise<number> {
   const named = only === undefined ? undefined : findLabOrAssignment(await usableLabs(), only);
-  const all = named === undefined ? await engine.discoverLabs() : [named];
+  const all =
+    named === undefined ? (await engine.discoverLabs()).filter((lab) => !isOnlyLayer(lab)) : [named];
   if (json === true) io.out(JSON.stringify(describe(all), null, 2));
   else if (tests === true) for (const lab of all) showTests(io, lab);
   else if (named === undefined) showOverview(io, all);

@@ -21,6 +21,7 @@ import { scoringOf } from '../../labs/course-scoring.ts';
 import { findDocument } from '../../labs/documents.ts';
 import { findHandout } from '../../labs/handout-order.ts';
 import { explainedMistakes } from '../../labs/mistakes.ts';
+import { isOnlyLayer } from '../../labs/offered-labs.ts';
 import { starterFiles } from '../../labs/starter.ts';
 import { readSolution, storedSteps } from '../../labs/stored.ts';
 import type { Localizer } from '../../terminal/io.ts';
@@ -89,6 +90,7 @@ export function textsIn(
       entry: lab.entry,
       layers: lab.layers,
       standIns: lab.standIns,
+      ...(isOnlyLayer(lab) && { isOnlyLayer: true }),
       ...(scoringOf(lab).layers === 'own' && { isGradedOnOwn: true }),
       assignments: lab.course?.assignments?.map(summarize),
       ...planOf(contents.get(lab.id)),

@@ -7,7 +7,7 @@ import { BROKEN_LOG, wrap, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { failuresOfCode, type KnownFailure } from '../../code/known-failures.ts';
-import { assignedLab, labOfLayer } from '../../code/layers.ts';
+import { assignedLab, labOfLayer, onOurLayers } from '../../code/layers.ts';
 import { outputFolder } from '../../code/output-folder.ts';
 import { replayCommand } from '../../failures/failure-view.ts';
 import { writeFailures } from '../../failures/write-failures.ts';
@@ -31,7 +31,8 @@ export async function blameLayer(
     const lab = labOfLayer(labs, assignedLab(labs, loaded.lab, id), path);
     const show = (text: string, command: string): void =>
       io.out(`\n${wrap(text, io.columns).join('\n')}\n  ${io.colors.bold(command)}`);
-    if (verdict.explanation?.property === BROKEN_LOG) {
+    const isLog = lab.layers.length === 0;
+    if (isLog && verdict.explanation?.property === BROKEN_LOG) {
       show(
         localize(
           io,
@@ -41,13 +42,16 @@ export async function blameLayer(
       );
       continue;
     }
-    // A layer can't run without the layers below it.
-    if (lab.layers.length > 0) continue;
+    // On the student's own layers, a failure could be theirs.
+    const ours = Object.entries(onOurLayers(loaded).layers).filter(
+      ([below, one]) => lab.layers.includes(below) && one.path === undefined,
+    );
+    if (ours.length < lab.layers.length) continue;
     const layer: LoadedImplementation = {
       lab,
       bundle,
       source: { kind: 'folder', path },
-      layers: {},
+      layers: Object.fromEntries(ours),
       suites: [],
     };
     const known = (): KnownFailure | undefined => failuresOfCode(layer).find((one) => mayHarm(one.verdict));

@@ -4,7 +4,7 @@ import { stepsNeededBy } from '@lockstep/handouts/progress';
 import { findStep, isOptional } from '@lockstep/handouts/steps';
 import type { RequestedRun, Row } from '@lockstep/test-harness/runner';
 import { unstartedWorkIn, wrap } from '@lockstep/test-harness/trace';
-import { planOf, progressOfCode } from '../../code/progress.ts';
+import { planOf, progressOfCode, stepsPassedOnLayers } from '../../code/progress.ts';
 import { allTests } from '../../labs/choose.ts';
 import { readCommand, readSteps } from '../../labs/handout-order.ts';
 import { EXIT } from '../../terminal/exit.ts';
@@ -150,7 +150,7 @@ async function findSetback(
   signal: AbortSignal,
 ): Promise<(Setback & { readonly run: Row }) | undefined> {
   const { lab, loaded, options, keepers = [] } = suite;
-  const known = { steps: readSteps(lab), passed: progressOfCode(suite).passed.steps };
+  const known = { steps: readSteps(lab), passed: stepsPassedOnLayers(suite) };
   let requests = runs;
   while (requests.length > 0) {
     const settings = { parallel: options.jobs, bail: true, keepers, signal };

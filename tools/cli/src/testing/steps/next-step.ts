@@ -1,12 +1,13 @@
 import { msg } from '@lockstep/sentences';
 import { limitsPages } from '@lockstep/handouts/site-text';
 import type { Step } from '@lockstep/handouts/steps';
+import { engine, jobBase, runMany } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { unstartedWorkIn } from '@lockstep/test-harness/trace';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { assignedLab, labOfLayer } from '../../code/layers.ts';
-import { progressOfCode } from '../../code/progress.ts';
+import { assignedLab, labOfLayer, onOurLayers } from '../../code/layers.ts';
+import { stepsPassedOnLayers } from '../../code/progress.ts';
 import { usableLabs } from '../../labs/choose.ts';
 import { findHandout, readSteps, showStep } from '../../labs/handout-order.ts';
 import { findStop } from '../../labs/documents.ts';
@@ -31,10 +32,11 @@ export async function showNextStep(io: Io, tested: SuiteOutcome, signal: AbortSi
   const { suite, rows, report, failing } = tested;
   const { lab, options } = suite;
   if (await showUnimplementedLayer(io, tested)) return true;
+  if (await showSuspectLayers(io, tested, signal)) return true;
   const shown = failing[0] && (await recheckUnstartedWork(tested, failing[0], signal));
   const [steps, passed, hasChosenStep] = [
     readSteps(lab),
-    progressOfCode(suite).passed.steps,
+    stepsPassedOnLayers(suite),
     options.step !== undefined,
   ];
   const findings = { lab, steps, results: report.tests, runs: rows, shown, passed, hasChosenStep };
@@ -63,6 +65,35 @@ export async function showUnimplementedLayer(
   const { id } = labOfLayer(labs, assignedLab(labs, suite.lab, layer.lab), layer.path);
   const command = nextCommand(io, `test ${id} --impl ${shellWord(layer.path)}`);
   io.out(localize(io, msg`The unwritten code is in a lower layer. Finish that lab first: ${command}`));
+  return true;
+}
+
+/**
+ * If the reported run passes on our lower layers, says to test the learner's own first, and returns true. That's only
+ * a suspicion, because another layer changes all the timing.
+ */
+async function showSuspectLayers(
+  io: Io,
+  { suite: { lab, loaded, options, keepers = [] }, failing: [run] }: SuiteOutcome,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const ours = onOurLayers(loaded);
+  const suspects = Object.entries(loaded.layers).flatMap(([id, { path }]) =>
+    path !== undefined && ours.layers[id]?.path === undefined ? { id, path } : [],
+  );
+  if (run === undefined || suspects.length === 0) return false;
+  const requests = [{ test: run.test, seed: run.seed }];
+  const running = runMany(engine, jobBase(ours), requests, { parallel: options.jobs, keepers, signal });
+  const { rows } = await withStatusMessage(io, 'testing the lower layer', running);
+  if (rows[0]?.verdict.status !== 'pass') return false;
+  const labs = await usableLabs();
+  const names = suspects.map(({ id }) => id).join(', ');
+  const advice = msg`With this seed, ${run.test} passes on our ${names}, so test yours first:`;
+  io.out(fitted(io, localize(io, advice)));
+  for (const { id, path } of suspects) {
+    const written = labOfLayer(labs, assignedLab(labs, lab, id), path);
+    io.out(`  ${nextCommand(io, `test ${written.id} --impl ${shellWord(path)}`)}`);
+  }
   return true;
 }
 

@@ -8,11 +8,13 @@ import { playgroundAsset, type Guide } from '../../playground/guide.ts';
 import { loadJson } from '../assets.ts';
 import { useLoaded, useSite } from '../context.ts';
 import { startsWithKvIntro, lastPlaceIn } from '../progress.ts';
+import { offeredLabs } from '../home/lab-order.ts';
 import { isMotionReduced, usePlayback } from '../playground/playback.ts';
 import { Stage } from '../playground/stage.tsx';
 import { hrefOfStop } from '../stops.tsx';
 import { Figures } from './figures.tsx';
 import { hasOwnLesson } from './link.ts';
+import { playgroundLink } from './playground-link.ts';
 import { Pointer } from './pointer.tsx';
 
 /** A press this soon after a scene has ended was meant for "Skip", and must not pass over the caption. */
@@ -169,7 +171,8 @@ function Caption({ clip }: { readonly clip: Clip }): VNode {
 
 /** A lab's lesson leads to its challenges and its first step. The course's lesson leads to the others. */
 function Ending({ id }: { readonly id: string }): VNode {
-  const { labs, stops = [] } = useSite();
+  const { labs: all, stops = [] } = useSite();
+  const labs = offeredLabs(all);
   const stop = lastVisited(stops.filter(({ lab }) => id === COURSE_LESSON || lab === id));
   const { value: guide } = useLoaded(() => loadJson<Guide>(playgroundAsset(id)), []);
   const isFirstEvening = id === COURSE_LESSON && startsWithKvIntro(labs);
@@ -177,7 +180,7 @@ function Ending({ id }: { readonly id: string }): VNode {
     id === COURSE_LESSON
       ? labs.filter(hasOwnLesson).map((lab) => [`#/lesson/${lab.id}`, lab.title])
       : [
-          [`#/playground/${id}/${guide?.challenges[0]?.id ?? ''}`, say('Try the challenges')],
+          playgroundLink(id, guide?.challenges ?? []),
           ...labs.filter((lab) => lab.id === id).map(() => [`#/lab/${id}/start`, say('Start the lab')]),
         ];
   return (
