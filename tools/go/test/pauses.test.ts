@@ -1,18 +1,61 @@
 import type { FailedRun } from '@lockstep/test-harness/explain';
-import type { BootContext, Lab } from '@lockstep/test-harness/suite';
+import type { BootContext, Violation } from '@lockstep/test-harness/suite';
 import { expect, it } from 'vitest';
+import { FakeHost } from '../../../libs/raft/test/fake-host.ts';
+import { toyLab } from '../../../test-harness/simulator/test/world/toy.ts';
 import { namingPauses } from '../src/pauses/explain.ts';
 import type { GoBlocked } from '../src/run/goroutines.ts';
 
-const USUAL = {
+interface Situation {
+  readonly code: string;
+  readonly changeMs: number;
+  readonly violation: Pick<Violation, 'kind' | 'events'>;
+  readonly blocksAgain: boolean;
+}
+
+const USUAL: Situation = {
   code: 'r.mu.Unlock()\nHERE',
   changeMs: 11,
-  violation: { kind: 'safety', events: [{ node: 's0', atMs: 13 }] } as object,
+  violation: { kind: 'safety', events: [{ node: 'n1', atMs: 13 }] },
   blocksAgain: false,
 };
 
-/** Pauses s0 at `HERE` from 10 to 13 ms, and returns the row that would name it. */
-function rowFor(options: Partial<typeof USUAL>): string | undefined {
+/** Returns the context of n1's boot in a recorded run. */
+function recordedBoot(worldMs: () => number): BootContext {
+  return {
+    host: new FakeHost(),
+    role: 'server',
+    servers: ['n1', 'n2'],
+    boot: 1,
+    worldMs,
+    settings: {},
+    exports: {},
+    layer: () => ({}),
+    deps: {},
+    observe() {},
+    copy: (value) => value,
+    reached() {},
+    show() {},
+    switched() {},
+  };
+}
+
+/** Returns a run that has recorded only its violation and the text of raft.go. */
+function failedRun(violation: Situation['violation'], text: string): FailedRun<never> {
+  return {
+    violation: { ...violation, property: 'any', message: '' },
+    endMs: 5000,
+    servers: ['n1', 'n2'],
+    settings: {},
+    facts: [],
+    timers: [],
+    disks: new Map(),
+    lines: { files: [{ path: 'raft.go', text }], steps: [], events: [] },
+  };
+}
+
+/** Pauses n1 at `HERE` from 10 to 13 ms, and returns the row that would name it. */
+function rowFor(options: Partial<Situation>): string | undefined {
   const { code, changeMs, violation, blocksAgain } = { ...USUAL, ...options };
   const helpers = 'func (r *Raft) term() { r.mu.Lock() }; func (r *Raft) saved() { r.disk.ReadRaftState() }';
   const text = `package raft\n${helpers}\nfunc (r *Raft) work() {\n${code}\n}\n`;
@@ -27,26 +70,25 @@ function rowFor(options: Partial<typeof USUAL>): string | undefined {
       if (now === changeMs) show?.('fields/len(log)', '2');
     }
   };
-  const lab = namingPauses({ boot } as unknown as Lab);
-  lab.boot({ host: { id: 's0' }, worldMs: () => now, show() {}, switched() {} } as never);
-  const files = [{ path: 'raft.go', text: text.replace('HERE', 'r.mu.Lock()') }];
-  const run = { facts: [], violation, endMs: 5000, lines: { files, steps: [], events: [] } };
-  const [finding] = lab.suspect?.(run as unknown as FailedRun<never>, [{}])?.findings ?? [];
+  const lab = namingPauses(toyLab({ async run() {} }, { boot }));
+  lab.boot(recordedBoot(() => now));
+  const run = failedRun(violation, text.replace('HERE', 'r.mu.Lock()'));
+  const [finding] = lab.suspect?.(run, [{}])?.findings ?? [];
   const [row] = finding?.evidence ?? [];
   return row && 'sentence' in row ? String(row.sentence) : undefined;
 }
 
-it.each<[string, Partial<typeof USUAL>]>([
+it.each<[string, Partial<Situation>]>([
   ['follows an Unlock', {}],
   ['follows a function that locks', { code: 'r.term()\nHERE' }],
   ['follows a read of the Persister', { code: 'data := r.disk.ReadSnapshot()\nHERE' }],
   ['follows a function that uses the Persister', { code: 'r.saved()\nHERE' }],
   ['left a call blocked in a stall', { violation: { kind: 'liveness' }, blocksAgain: true }],
 ])('we suspect a pause that %s', (_, options) => {
-  expect(rowFor(options)).toMatch(/on s0 for 3 ms before the Lock at raft\.go:5\b.* log\.$/);
+  expect(rowFor(options)).toMatch(/on n1 for 3 ms before the Lock at raft\.go:5\b.* log\.$/);
 });
 
-it.each<[string, Partial<typeof USUAL>]>([
+it.each<[string, Partial<Situation>]>([
   ['comes before the first Lock', { code: 'HERE' }],
   ['begins an iteration', { code: 'r.term()\nfor {\nHERE\nr.mu.Unlock()\n}' }],
   ['ends an iteration', { code: 'for {\nr.mu.Unlock()\nHERE\n}' }],
@@ -54,7 +96,7 @@ it.each<[string, Partial<typeof USUAL>]>([
   ['follows the Persister only by way of a sleep', { code: 'r.disk.RaftStateSize()\ntime.Sleep(1)\nHERE' }],
   ['began after the only change', { changeMs: 10 }],
   ['ended before the only change', { changeMs: 13 }],
-  ['is on another server', { violation: { kind: 'safety', events: [{ node: 's1', atMs: 13 }] } }],
+  ['is on another server', { violation: { kind: 'safety', events: [{ node: 'n2', atMs: 13 }] } }],
   ['left nothing blocked in a stall', { violation: { kind: 'liveness' } }],
 ])("we don't suspect a pause that %s", (_, options) => {
   expect(rowFor(options)).toBeUndefined();
