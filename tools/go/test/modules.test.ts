@@ -21,3 +21,22 @@ describe('an import that is missing', () => {
     );
   });
 });
+
+describe("a stray copy of a package, which is nearer than the one in go.mod's folder", () => {
+  const imports = 'import _ "course/kvsrv1/rpc"\nimport _ "course/kvtest1"';
+  const files = new Map([
+    ['src/go.mod', 'module course\n'],
+    ['src/raft/raft.go', `package raft\n${imports}\nfunc Make(a, b, c, d T) R {}\n`],
+    ['src/raft/kvsrv1/rpc/rpc.go', 'package rpc\n'],
+    ['src/kvsrv1/rpc/rpc.go', 'package rpc\n'],
+  ]);
+  const options = { year: LATEST, minor: 24, isStandard: () => false };
+
+  it.each([
+    ['the solution', 'solution/src/raft/raft.go'],
+    ['our tester', 'kvtest1/kvtest.go'],
+  ])("isn't what %s imports", (_, path) => {
+    const workspace = makeWorkspace(files, findRaft(files) as Solution, options);
+    expect(workspace.get(path)).toContain('"solution/src/kvsrv1/rpc"');
+  });
+});

@@ -153,13 +153,20 @@ export function vendoredVersion(files: Files, folder: string): number | undefine
   return module === undefined ? undefined : Number(/^##.* go 1\.(\d+)/m.exec(module)?.[1] ?? 16);
 }
 
+/** Returns the folder and the text of the nearest go.mod. */
+export function moduleOf(files: Files, folder: string): { root: string; manifest: string } | undefined {
+  for (let root = folder; ; root = posix.dirname(root)) {
+    const manifest = files.get(posix.join(root, 'go.mod'));
+    if (manifest !== undefined) return { root, manifest };
+    if (root === '.') return undefined;
+  }
+}
+
 /** Returns the `go` line of the nearest go.mod. It decides, among other things, what a loop variable means. */
 export function languageVersion(files: Files, folder: string, year: Year): number {
-  for (let above = folder; ; above = posix.dirname(above)) {
-    const manifest = files.get(posix.join(above, 'go.mod'));
-    if (manifest !== undefined) return Number(/^go 1\.(\d+)/m.exec(manifest)?.[1] ?? 16);
-    if (above === '.') return year.goMinor;
-  }
+  const module = moduleOf(files, folder);
+  if (module === undefined) return year.goMinor;
+  return Number(/^go 1\.(\d+)/m.exec(module.manifest)?.[1] ?? 16);
 }
 
 /**

@@ -16,6 +16,7 @@ import {
   isTesterFile,
   languageVersion,
   manifestsOf,
+  moduleOf,
   ownTexts,
   vendoredVersion,
 } from './solution.ts';
@@ -74,10 +75,6 @@ export function makeWorkspace(
   options: WorkspaceOptions,
 ): Map<string, string> {
   const workspace = readGuest();
-  const version = Math.min(
-    Math.max(languageVersion(files, solution.folder, options.year), 13),
-    options.minor,
-  );
   const folders = new Set(solution.packages);
   const resolve = (path: string, from: string): string => {
     if (options.isStandard(path)) return path;
@@ -89,7 +86,7 @@ export function makeWorkspace(
     }
     const ours = [...REPLACED, ...SUPPLIED].find((end) => `/${path}`.endsWith(`/${end}`));
     // Our clerk's interface must use the solution's own types.
-    if (ours === 'kvtest1') useClerkTypes(workspace, resolve('kvsrv1/rpc', from));
+    if (ours === 'kvtest1') useClerkTypes(workspace, resolveAsIn('kvsrv1/rpc', posix.dirname(from)));
     if (ours !== undefined) return `lockstep/${ours}`;
     // Go may leave such a file out. If it doesn't, it reports the file's missing imports by itself.
     if (isConditional(from, files.get(from) ?? '')) return path;
@@ -97,6 +94,8 @@ export function makeWorkspace(
       describeMissing(files, from, path),
     );
   };
+  const resolveAsIn = (end: string, folder: string): string =>
+    resolve(importEndingIn(files, end, folder) ?? end, `${folder}/lockstep.go`);
   const isOneProcess = !(solution.hasProcesses ?? options.year.hasProcesses);
   const { testers, toPort } = options.fallbacks ?? NO_FALLBACKS;
   // The loop also visits the folders that it adds.
@@ -128,19 +127,20 @@ export function makeWorkspace(
         );
     }
   }
-  const bench: BaseWorkspace = {
-    files: workspace,
-    placeOf,
-    glue,
-    resolve: (path, folder) => resolve(path, `${folder}/lockstep.go`),
-  };
+  const bench: BaseWorkspace = { files: workspace, placeOf, glue, resolve: resolveAsIn };
   solution.assemble(bench, options.year);
   for (const folder of folders) if (!solution.withTester.includes(folder)) addOtherLab(bench, files, folder);
   fitToYear(workspace, options.year);
-  workspace.set('solution/go.mod', `module solution\n\ngo 1.${version}\n`);
-  workspace.set('go.mod', rootManifest(version));
+  addManifests(workspace, languageVersion(files, solution.folder, options.year), options.minor);
   workspace.set(FLAGS, [...folders].flatMap((one) => languageFlag(files, one, solution, options)).join('\n'));
   return workspace;
+}
+
+/** Adds the go.mod of both modules. Their language version is the solution's, as far as the compiler knows it. */
+function addManifests(workspace: Map<string, string>, wanted: number, compilerMinor: number): void {
+  const version = Math.min(Math.max(wanted, 13), compilerMinor);
+  workspace.set('solution/go.mod', `module solution\n\ngo 1.${version}\n`);
+  workspace.set('go.mod', rootManifest(version));
 }
 
 /** Returns the declarations that a package gets in place of the course's files which we don't compile, or lack. */
@@ -229,19 +229,37 @@ export function importedFolders(files: Files, roots: readonly string[]): Set<str
   return folders;
 }
 
+/** Returns the whole path under which a package imports one of the course's, such as `kvsrv1/rpc`. */
+function importEndingIn(files: Files, end: string, folder: string): string | undefined {
+  const imports = ownTexts(files, folder).flatMap((text) => importsOf(tokensOf(text)));
+  return imports.map(({ text }) => text.slice(1, -1)).find((path) => path.endsWith(`/${end}`));
+}
+
+/** Finds an imported package as Go does, if it's in the same module as the folder `from`. */
+function packageInModule(files: Files, path: string, from: string): string | undefined {
+  const module = moduleOf(files, from);
+  if (module === undefined) return undefined;
+  const name = moduleNameIn(module.manifest);
+  if (!`${path}/`.startsWith(`${name}/`)) return undefined;
+  const folder = posix.join(module.root, path.slice(name.length), '.');
+  return filesIn(files, folder).length > 0 ? folder : undefined;
+}
+
+function moduleNameIn(manifest: string): string {
+  return /^module "?([^\s"]+)/m.exec(manifest)?.[1] ?? '';
+}
+
 /**
- * Finds an imported package by the end of its path. That works for modules, for GOPATH and for relative imports, all of
- * which the course has used.
+ * Finds an imported package. If no go.mod says where it is, we go by the end of its path. That works for GOPATH and for
+ * relative imports, both of which the course has used.
  */
 function findPackage(files: Files, path: string, from: string): string | undefined {
-  const replaced = replacedPackage(files, path);
-  if (replaced !== undefined) return replaced;
+  const exact = replacedPackage(files, path) ?? packageInModule(files, path, from);
+  if (exact !== undefined) return exact;
   const parts = path.split('/');
   const isRemote = /^[a-z][\w-]*(?:\.[\w-]+)*\.[a-z]+$/.test(parts[0] ?? '');
   const manifests = manifestsOf(files);
-  const isOwn = manifests.some(([, text]) =>
-    `${path}/`.startsWith(`${/^module "?([^\s"]+)/m.exec(text)?.[1]}/`),
-  );
+  const isOwn = manifests.some(([, text]) => `${path}/`.startsWith(`${moduleNameIn(text)}/`));
   const ends =
     isRemote && !isOwn && manifests.length > 0 ? [] : parts.map((_, i) => parts.slice(i).join('/'));
   // If the student's packages are separate modules, Go vendors copies of them too.
