@@ -1,7 +1,7 @@
 import { describeFailure, LineIndex } from '@lockstep/test-harness/trace';
 import { beforeEach, expect, it } from 'vitest';
 import { RSM } from './earlier-years.ts';
-import { needGo, rowsIn, type Edit } from './example.ts';
+import { needGo, outcomes, rowsIn, type Edit } from './example.ts';
 
 beforeEach(needGo);
 
@@ -71,4 +71,24 @@ it('if two goroutines take two locks in opposite orders, the report names our pa
   expect(summary).toContain('2 goroutines wait for each other');
   const pause = rows.find(({ text }) => text.startsWith('Lockstep paused'));
   expect(new LineIndex(row.lines).textOf(pause?.line ?? 0)).toContain('// second');
+});
+
+it("a report lists the waits although an init function can't do without one of the solution's files", async () => {
+  const edits: Edit[] = [
+    ['"math/rand"', '"math/rand"\n"os"'],
+    ['type Entry', 'func init() { if _, err := os.Stat("raft.go"); err != nil { panic(err) } }\ntype Entry'],
+    ['applyCh <- message', 'if message.CommandIndex == 3 {\n<-time.After(time.Hour)\n}\napplyCh <- message'],
+  ];
+  const recorded = { record: true, recordLines: true, inspect: true };
+  const [row] = await rowsIn('raft', ['B/basic-agree'], edits, undefined, recorded);
+  if (row?.verdict.status !== 'fail') throw new Error("The run didn't fail.");
+  const { rows } = describeFailure({ verdict: row.verdict });
+  expect(rows.map(({ text }) => text).join()).toContain('for a ticker or a timer');
+});
+
+it('a recorded run passes although an init function would panic outside a run', async () => {
+  const edit: Edit = ['', 'package mr\nimport "os"\nvar argument = os.Args[1]', 'mr/argument.go'];
+  const recorded = { record: true, recordLines: true, inspect: true };
+  const rows = await rowsIn('mapreduce', ['A/word-count'], [edit], undefined, recorded);
+  expect(outcomes(rows)).toEqual(['pass']);
 });

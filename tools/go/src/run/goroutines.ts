@@ -1,6 +1,6 @@
 import type { BootContext } from '@lockstep/test-harness/suite';
 import type { BlockedGoroutine, LockHolder, SourcePlace } from '@lockstep/test-harness/trace';
-import { parseSolutionLocation, symbolsOf, type Layout } from './symbols.ts';
+import { findSymbols, parseSolutionLocation, symbolsOf, type Layout } from './symbols.ts';
 
 /** See `frameLayout` in guest/bridge/goroutines.go. */
 export interface Frame {
@@ -75,7 +75,8 @@ export class Goroutines {
   record(view: DataView): void {
     if (this.#report === undefined) return;
     const offsets = (this.#offsets ??= offsetsOf(this.#program));
-    if (offsets !== undefined) this.#report(...this.#changes(view, offsets));
+    if (offsets === undefined) this.stop();
+    else this.#report(...this.#changes(view, offsets));
   }
 
   /** Ends all waits, and records no more. */
@@ -174,9 +175,14 @@ function extended(path: Path, frame: Frame): Path {
   return longer;
 }
 
-/** Returns `undefined` if a newer Go has renamed one of these private fields. Reports then list no waits. */
+/**
+ * Returns `undefined` if we can't ask the program, or if a newer Go has renamed one of these private fields. Reports
+ * then list no waits.
+ */
 function offsetsOf(program: string): Offsets | undefined {
-  const { layoutOf, unwind } = symbolsOf(program);
+  const symbols = findSymbols(program);
+  if (symbols === undefined) return undefined;
+  const { layoutOf, unwind } = symbols;
   const [list, type] = unwind(0) as [number, number];
   const fieldOf = (pointer: number, name: string): Layout['Fields'][number] | undefined =>
     layoutOf(layoutOf(pointer).Element).Fields.find(({ Name }) => Name === name);

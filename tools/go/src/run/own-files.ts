@@ -4,7 +4,7 @@ import { posix } from 'node:path';
 import { HOME } from '../files/descriptors.ts';
 import type { FileSystem } from '../files/file-system.ts';
 import { supplyTo, type Supply } from '../files/supply.ts';
-import { raiseDoubt } from './doubts.ts';
+import { raiseDoubt, type Doubt } from './doubts.ts';
 import { say } from './words.ts';
 
 /** The current run's files. A child executes one run at a time. */
@@ -48,12 +48,12 @@ export function startVariables(): string[] {
   return [`PWD=${current.start}`, `LOCKSTEP_COMPILED=${compiled}`, `LOCKSTEP_SUPPLIED=${supplied}`];
 }
 
-/** Adds the solution's files to a new file system. */
-export function addOwnFiles(files: FileSystem): void {
+/** Adds the solution's files to a new file system. `onMiss` hears of each file that only `go test` may find. */
+export function addOwnFiles(files: FileSystem, onMiss: (doubt: Doubt) => void = raiseDoubt): void {
   const run = current;
   if (run === undefined) return;
   supplyTo(files, run.supply, (miss) => {
     const path = miss.path.startsWith(`${HOME}/`) ? posix.relative(run.start, miss.path) || '.' : miss.path;
-    raiseDoubt(() => (miss.matters() ? say(`file ${miss.limit}`, { path }) : undefined));
+    onMiss(() => (miss.matters() ? say(`file ${miss.limit}`, { path }) : undefined));
   });
 }

@@ -1,5 +1,6 @@
 import type { SourcePlace } from '@lockstep/test-harness/trace';
 import { Machine, type Lookup } from './machine.ts';
+import { addOwnFiles, startVariables } from './own-files.ts';
 
 /** How a Go type is stored in memory; see guest/bridge/layout.go. Other types are given by their addresses. */
 export interface Layout {
@@ -20,7 +21,6 @@ export type LayoutOf = (type: number) => Layout;
 
 /** What a program can tell about its own addresses. */
 interface Symbols {
-  readonly program: string;
   readonly layoutOf: LayoutOf;
   /** Returns the `file:line` of a return address. */
   readonly locate: (address: number) => string;
@@ -28,19 +28,39 @@ interface Symbols {
   readonly unwind: (address: number) => unknown;
 }
 
-let latest: Symbols | undefined;
+let latest: { readonly program: string; readonly symbols: Symbols | undefined } | undefined;
+
+/** Returns `undefined` if an `init` function of the solution fails outside a run, as it may without a command line. */
+export function findSymbols(program: string): Symbols | undefined {
+  if (latest?.program !== program) latest = { program, symbols: startSymbols(program) };
+  return latest.symbols;
+}
+
+/** Like {@link findSymbols}, but throws if there are none. */
+export function symbolsOf(program: string): Symbols {
+  const symbols = findSymbols(program);
+  if (symbols === undefined) throw new Error("The solution's init functions fail outside a run");
+  return symbols;
+}
 
 /** The answers come from an instance that takes no part in any run. */
-export function symbolsOf(program: string): Symbols {
-  if (latest?.program === program) return latest;
+function startSymbols(program: string): Symbols | undefined {
   let text = '';
   let draws = 0;
   const machine = Machine.for(program, '(types)', {
     output: (output) => void (output.kind === 'text' && (text = output.text)),
     random: () => Math.imul(++draws, 0x9e3779b9),
+    // The solution's `init` functions run here too, and may need its files.
+    env: startVariables(),
+    prepareFiles: (files) => addOwnFiles(files, () => undefined),
   });
   machine.nowNs = 1e6;
-  machine.initialize();
+  try {
+    machine.initialize();
+  } catch {
+    // This runs the solution's code, which can end by a panic, an exit or a trap.
+    return undefined;
+  }
   const cached = <T>(lookup: Lookup, parse: (text: string) => T): ((address: number) => T) => {
     const known = new Map<number, T>();
     return (address) => {
@@ -51,13 +71,11 @@ export function symbolsOf(program: string): Symbols {
       return known.get(address) as T;
     };
   };
-  const layoutOf = cached<Layout>('describe', JSON.parse);
-  return (latest = {
-    program,
-    layoutOf,
+  return {
+    layoutOf: cached<Layout>('describe', JSON.parse),
     locate: cached('locate', String),
     unwind: cached('unwind', JSON.parse),
-  });
+  };
 }
 
 /** Returns the solution's lines in a list of return addresses, innermost first. It only reads the instance's memory. */
