@@ -77,10 +77,11 @@ export class RaftPeer implements Raft {
     await this.#go.load();
     this.#setup.run.servers.set(this.#setup.host.id, this.#go);
     if (this.#setup.hasSnapshots && this.#go.saved.snapshot !== '') this.#restoreStored();
-    await new Promise<void>((resolve) => {
-      this.#booted = resolve;
-      this.#go.boot();
-    });
+    const booted = Promise.withResolvers<void>();
+    this.#booted = booted.resolve;
+    // Inside a promise's executor, an error after `Make` has returned would be lost.
+    this.#go.boot();
+    await booted.promise;
     return this;
   }
 
