@@ -119,7 +119,8 @@ export class Frame {
     const { top: caller, expected, table, message } = stack;
     const outer = caller?.within ?? NO_MESSAGES;
     const isNew = message !== undefined && outer.length < MAX_WITHIN && outer.at(-1) !== message;
-    this.within = isNew ? [...outer, message] : outer;
+    // With frozen prototypes, V8 discards the optimized code of `[...outer, message]` each time that it runs.
+    this.within = isNew ? outer.concat(message) : outer;
     this.#stack = stack;
     this.#caller = this.#origin = caller;
     this.#originStatement = caller === undefined ? -1 : caller.#statement;
