@@ -1,6 +1,6 @@
 import { encode } from './codec.ts';
 import { PartCount } from './part-count.ts';
-import { isBytes, isPlainPrototype, MAX_VALUE_DEPTH, NotPlainData } from './value.ts';
+import { fieldOf, isBytes, isPlainPrototype, MAX_VALUE_DEPTH, NotPlainData } from './value.ts';
 import type { Value } from './value.ts';
 
 /** Names inherited from `Object.prototype`. A plain assignment to such a name can fail to create an own property. */
@@ -45,7 +45,7 @@ function copyObject(value: object, depth: number, parts: PartCount): Value {
   // The prototype is Object.prototype or null, so the loop sees no inherited keys.
   for (const key in source) {
     parts.addField(key);
-    const item = copy(source[key], depth + 1, parts);
+    const item = copy(fieldOf(source, key), depth + 1, parts);
     if (INHERITED.has(key)) {
       Object.defineProperty(result, key, {
         value: item,

@@ -19,7 +19,7 @@ export type {
 export type { CancelSignal } from './cancel-signal.ts';
 export { DiskError, NotImplemented, RpcError } from './errors.ts';
 export type { RpcErrorCode } from './errors.ts';
-export { MAX_VALUE_DEPTH, NotPlainData } from './value.ts';
+export { fieldOf, MAX_VALUE_DEPTH, NotPlainData } from './value.ts';
 export type { Value } from './value.ts';
 export { decode, encode } from './codec.ts';
 export { copyOf } from './copy.ts';

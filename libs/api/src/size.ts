@@ -1,6 +1,6 @@
 import { encode, integerSize, utf8Size, varintSize } from './codec.ts';
 import { PartCount } from './part-count.ts';
-import { isBytes, isPlainPrototype, MAX_VALUE_DEPTH } from './value.ts';
+import { fieldOf, isBytes, isPlainPrototype, MAX_VALUE_DEPTH } from './value.ts';
 
 /**
  * Returns the size of plain data in a message or on disk. It equals `encode(value).length`, but is much faster.
@@ -60,7 +60,7 @@ function measureObject(value: object, depth: number, parts: PartCount): number {
     if (Number.isNaN(size)) break;
     count++;
     parts.addField(key);
-    size += sizeOfText(key) + measure(source[key], depth + 1, parts);
+    size += sizeOfText(key) + measure(fieldOf(source, key), depth + 1, parts);
   }
   return 1 + varintSize(count) + size;
 }

@@ -50,6 +50,14 @@ export class NotPlainData extends TypeError {
   override readonly name = 'NotPlainData';
 }
 
+/**
+ * Reads a field for a hot `for … in` loop. If the loop reads `source[key]` itself and has seen an object with integer
+ * keys, V8 discards its optimized code again and again. That almost doubles the time of a run with numbered shards.
+ */
+export function fieldOf(source: Readonly<Record<string, unknown>>, key: string): unknown {
+  return source[key];
+}
+
 /** True for the prototype of a plain object. Test runners such as Jest mix objects from several realms. */
 export function isPlainPrototype(prototype: unknown): boolean {
   if (prototype === Object.prototype || prototype === null) return true;

@@ -1,4 +1,4 @@
-import { copyOf, encode, MAX_VALUE_DEPTH, NotPlainData, PartCount } from '@lockstep/api';
+import { copyOf, encode, fieldOf, MAX_VALUE_DEPTH, NotPlainData, PartCount } from '@lockstep/api';
 import { Sentence, type Phrase } from '@lockstep/sentences';
 import { isPhrase } from '../trace/bounded.ts';
 import { hostWork } from './host-work.ts';
@@ -227,7 +227,7 @@ function walkObject(value: object, depth: number): unknown {
     count++;
     parts.addField(key);
     addText(key);
-    const item = walk(source[key], depth + 1);
+    const item = walk(fieldOf(source, key), depth + 1);
     if (INHERITED.has(key)) {
       Object.defineProperty(copy, key, { value: item, writable: true, enumerable: true, configurable: true });
     } else copy[key] = item;
