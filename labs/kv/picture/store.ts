@@ -253,12 +253,15 @@ export class Store {
     findPart(data, (part) => (part instanceof Uint8Array ? bytes.push(part) : texts.add(part)) === 0);
     const has = (text: string): boolean => texts.has(text) || bytes.some((one) => contains(one, text));
     const found = new Map<string, Operation>();
-    for (const operation of new Set([...this.open.values(), ...this.operations.slice(-RECENT)])) {
+    const consider = (operation: Operation): void => {
       const { input } = operation;
-      if (input.op === 'get' || !has(input.value) || !has(input.key)) continue;
+      if (input.op === 'get' || !has(input.value) || !has(input.key)) return;
       const known = found.get(input.value);
       if (known === undefined || (known.isLogged && !operation.isLogged)) found.set(input.value, operation);
-    }
+    };
+    // An operation may be in both lists, which does no harm. Merging them for each message of a flood is slow.
+    this.open.forEach(consider);
+    this.operations.slice(-RECENT).forEach(consider);
     return [...found.values()];
   }
 }
