@@ -32,9 +32,12 @@ export function isGoWorkFolder(folder: string): boolean {
       return [];
     }
   };
+  const names = namesIn('.');
+  // Most callers ask about a folder that doesn't exist, and each failed read costs an exception.
+  if (names.length === 0) return false;
   const { parents, packages } = LANGUAGE_FILES;
   const places = parents.flatMap((parent) => packages.map((name) => join(parent, name)));
-  return namesIn('.').some(isOtherEntry) || places.flatMap(namesIn).some(isOtherSource);
+  return names.some(isOtherEntry) || places.flatMap(namesIn).some(isOtherSource);
 }
 
 /** Returns the language of a submission, unless that is TypeScript. Its package is loaded only now. */
