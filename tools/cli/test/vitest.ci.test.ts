@@ -69,6 +69,19 @@ describe('vitest in a work folder', () => {
     expect(frames.filter((frame) => !frame.startsWith(cwd))).toEqual([]);
   });
 
+  test('records only the first failure, and the others name the command for their reports', async () => {
+    const cwd = await workAt('raft', '6');
+    const { results } = await runVitest(cwd, ['-t', 'raft/B/latency$|raft/C/persist-1$'], ONE_SEED);
+    const [first, second = ''] = results.map(({ failureMessages }) => failureMessages.join());
+    expect(first).toMatch(/raft\/B\/latency, seed 1: too slow[^]*Page /);
+    expect(second).toMatch(/raft\/C\/persist-1, seed 1: missing behavior\s+No server has written/);
+    expect(second).not.toMatch(/Page |n1 got the reply/);
+
+    const [, file = ''] = /Replay it .* replay (\S+)/.exec(second) ?? [];
+    const { out } = await lockstep(['replay', file], { cwd });
+    expect(out).toMatch(/raft\/C\/persist-1, seed 1: missing behavior[^]*n1 got the reply/);
+  });
+
   test('reruns on each save, and shows a syntax error as a stack frame', async () => {
     const cwd = await workAt('raft', '2');
     const file = join(cwd, 'raft.ts');

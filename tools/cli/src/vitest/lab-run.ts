@@ -1,5 +1,6 @@
 import { ChildKeeper, type Row } from '@lockstep/test-harness/runner';
 import { CHECK_MS } from '../failures/check-fix.ts';
+import { showFailure } from '../failures/failure-view.ts';
 import { EXIT, UsageError } from '../terminal/exit.ts';
 import { localize, type Io } from '../terminal/io.ts';
 import { DEFAULT_SEEDS } from '../terminal/seed-option.ts';
@@ -33,6 +34,7 @@ export class LabRun {
   readonly #finished: SuiteOutcome[] = [];
   /** As in `lockstep test`, all tests share the time for checking fixes. */
   #checkMsLeft = CHECK_MS;
+  #hasRecorded = false;
   #isCancelled = false;
 
   private constructor(target: Target, suite: SuiteRun) {
@@ -63,7 +65,7 @@ export class LabRun {
     });
   }
 
-  /** Runs one test with all seeds, as `lockstep test --test ID` does. Rejects with its report if it doesn't pass. */
+  /** Runs one test with all seeds, as `lockstep test --test ID` does. Rejects with its failure if it doesn't pass. */
   async test(id: string, signal: AbortSignal): Promise<void> {
     signal.addEventListener('abort', () => (this.#isCancelled = true));
     const suite = {
@@ -84,7 +86,7 @@ export class LabRun {
       );
       signal.throwIfAborted();
       if (tested === undefined) throw new Error(`${id} has no result`);
-      await explainFirst(io, tested, signal);
+      await this.#showFailure(io, tested, signal);
       if (tested.failures.length === 0) lines.push(...describeUnexplained(io, tested.report.tests));
       if (tested.rows.length === 0) showLostTests(io, suite.base.earlier);
       await showUnimplementedLayer(io, tested);
@@ -97,6 +99,19 @@ export class LabRun {
       throw new ReportError(text, saved === undefined ? [] : framesOfReport(text, saved.failure));
     // A pass can come with a remark, such as how well a fix was checked.
     if (text !== '') console.log(text);
+  }
+
+  /**
+   * Recording is slow, so only the first failure gets a full report, as in `lockstep test`. The others get their
+   * verdict, and the command that prints their report.
+   */
+  async #showFailure(io: Io, tested: SuiteOutcome, signal: AbortSignal): Promise<void> {
+    const [written] = tested.failures;
+    if (written === undefined) return;
+    const { failure, ...places } = written;
+    if (this.#hasRecorded) return showFailure(io, failure, places);
+    this.#hasRecorded = true;
+    await explainFirst(io, tested, signal);
   }
 
   /**
