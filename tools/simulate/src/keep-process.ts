@@ -17,6 +17,7 @@ let uncaught: ((error: unknown) => void) | undefined;
 
 /** An exception in a tick would unwind through the simulator, and corrupt Node's stack of async contexts. */
 const ticks = createHook({
+  trackPromises: false,
   init(_id, type, _trigger, tick: { callback: (...args: unknown[]) => void }) {
     if (type !== 'TickObject') return;
     const { callback } = tick;

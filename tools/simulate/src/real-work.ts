@@ -8,7 +8,7 @@ import { framesOf, TOOLING } from './errors.ts';
 export const REAL_WORK = 'real async work';
 
 /** These run before the simulator's next event. */
-const SIMULATED = new Set(['PROMISE', 'TickObject', 'Microtask']);
+const SIMULATED = new Set(['TickObject', 'Microtask']);
 /** These parse or read memory at once, or only watch the process. A DNS query has a kind of its own. */
 const HARMLESS = /^(BLOBREADER|HTTPINCOMINGMESSAGE|HTTPCLIENTREQUEST|DNSCHANNEL|ELDHISTOGRAM|SIGNALWRAP)$/;
 /** Node also makes these jobs for synchronous calls, such as `crypto.sign`. */
@@ -34,6 +34,7 @@ interface Work {
 let started: Work[] = [];
 
 const hook = createHook({
+  trackPromises: false,
   init(_id, kind, _trigger, resource) {
     if (SIMULATED.has(kind) || HARMLESS.test(kind) || resource instanceof AsyncResource) return;
     noteRealWork(kind, resource);
