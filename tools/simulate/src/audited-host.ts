@@ -19,6 +19,8 @@ import { checkBytes, checkCallOptions } from './argument-checks.ts';
 
 type Method = (argument: unknown, options?: CallOptions) => Promise<unknown>;
 
+const CALL_OPTIONS = ['timeoutMs', 'signal'];
+
 /** What all scopes of a Host share. */
 export interface HostWatch {
   readonly audit: Audit;
@@ -34,6 +36,7 @@ export interface HostWatch {
 /** Wraps a node's Host. `prefix` names its scope. */
 export function auditedHost(host: Host, watch: HostWatch, prefix = ''): Host {
   const peers = new Map<NodeId, object>();
+  const peerOf = (id: NodeId): object => auditedPeer(host, id, watch, prefix);
   const audited: Host = {
     ...host,
     disk: auditedDisk(host, watch.audit),
@@ -45,7 +48,7 @@ export function auditedHost(host: Host, watch: HostWatch, prefix = ''): Host {
           : service,
       ),
     peer<Service extends object>(id: NodeId) {
-      return peers.getOrInsertComputed(id, () => auditedPeer(host, id, watch, prefix)) as Client<Service>;
+      return (peers.get(id) ?? peers.getOrInsertComputed(id, peerOf)) as Client<Service>;
     },
     scope: (name) => auditedHost(host.scope(name), watch, `${prefix}${name}.`),
   };
@@ -76,52 +79,93 @@ function auditedService<Service extends object>(
   watch: HostWatch,
   prefix: string,
 ): Service {
-  const { audit, needsAnswers, noteActivity } = watch;
+  const { audit } = watch;
   const origin = new Error('served');
   audit.served.add(prefix);
-  const handle = (method: string, run: () => unknown): unknown => {
-    const name = `no answer to ${method}`;
-    const threw = (error: unknown): void => {
-      noteActivity(origin);
-      audit.cleared.add(name);
-      audit.threw(error, method, node, origin);
-    };
-    const returned = (value: unknown): void => {
-      noteActivity(origin);
-      audit.cleared.add(name);
-      try {
-        copyOf(value, 'the result');
-        checkBytes(audit, method, value, origin);
-      } catch (error) {
-        threw(error);
-      }
-    };
-    if (needsAnswers && !audit.cleared.has(name)) {
-      const message = `The handler of ${method}() on ${node} never returned, in any seed.`;
-      const dueMs = (audit.world?.now ?? 0) + DEFAULT_CALL_TIMEOUT_MS;
-      audit.suspect(
-        { name, node, origin, message },
-        () => watch.isAlive() && (audit.world?.now ?? 0) >= dueMs,
-      );
-    } else audit.cleared.add(name);
-    try {
-      const result = run();
-      if (types.isPromise(result)) result.then(returned, threw);
-      else if ('then' in Object(result)) audit.cleared.add(name);
-      else returned(result);
-      return result;
-    } catch (error) {
-      threw(error);
-      throw error;
-    }
-  };
+  const auditors = new Map<string, MethodAuditor>();
+  const auditorOf = (method: string): MethodAuditor =>
+    new MethodAuditor(prefix + method, node, watch, origin);
   const get = (_: object, method: string): unknown => {
+    // A service may replace its handlers, so we look each one up again.
     const handler: unknown = Reflect.get(service, method);
-    audit.noteLookup(node, prefix + method, typeof handler === 'function');
+    const auditor = auditors.get(method) ?? auditors.getOrInsertComputed(method, auditorOf);
+    auditor.noteLookup(typeof handler === 'function');
     if (typeof handler !== 'function') return handler;
-    return (...args: unknown[]) => handle(prefix + method, () => Reflect.apply(handler, service, args));
+    return (...args: unknown[]) => auditor.handle(handler, service, args);
   };
   return new Proxy({}, { get }) as Service;
+}
+
+/** Watches the requests for one method of a service. */
+class MethodAuditor {
+  readonly #method: string;
+  readonly #node: NodeId;
+  readonly #watch: HostWatch;
+  /** Has the line that served the service. */
+  readonly #origin: Error;
+  /** The name of the suspicion that the method never answers. */
+  readonly #suspicion: string;
+  /** Whether the last request found a handler. */
+  #hadHandler: boolean | undefined;
+
+  constructor(method: string, node: NodeId, watch: HostWatch, origin: Error) {
+    this.#method = method;
+    this.#node = node;
+    this.#watch = watch;
+    this.#origin = origin;
+    this.#suspicion = `no answer to ${method}`;
+  }
+
+  noteLookup(hasHandler: boolean): void {
+    if (hasHandler !== this.#hadHandler) this.#watch.audit.noteLookup(this.#node, this.#method, hasHandler);
+    this.#hadHandler = hasHandler;
+  }
+
+  handle(handler: Function, service: object, args: readonly unknown[]): unknown {
+    const { audit, needsAnswers } = this.#watch;
+    if (!needsAnswers) audit.cleared.add(this.#suspicion);
+    else if (!audit.cleared.has(this.#suspicion)) this.#suspect();
+    try {
+      const result: unknown = Reflect.apply(handler, service, args);
+      if (typeof result !== 'object' || result === null || !('then' in result)) this.#returned(result);
+      else if (types.isPromise(result)) result.then(this.#returned, this.#threw);
+      else audit.cleared.add(this.#suspicion);
+      return result;
+    } catch (error) {
+      this.#threw(error);
+      throw error;
+    }
+  }
+
+  #suspect(): void {
+    const { audit, isAlive } = this.#watch;
+    const message = `The handler of ${this.#method}() on ${this.#node} never returned, in any seed.`;
+    const dueMs = (audit.world?.now ?? 0) + DEFAULT_CALL_TIMEOUT_MS;
+    audit.suspect(
+      { name: this.#suspicion, node: this.#node, origin: this.#origin, message },
+      () => isAlive() && (audit.world?.now ?? 0) >= dueMs,
+    );
+  }
+
+  readonly #returned = (value: unknown): void => {
+    this.#ended();
+    try {
+      copyOf(value, 'the result');
+      checkBytes(this.#watch.audit, this.#method, value, this.#origin);
+    } catch (error) {
+      this.#threw(error);
+    }
+  };
+
+  readonly #threw = (error: unknown): void => {
+    this.#ended();
+    this.#watch.audit.threw(error, this.#method, this.#node, this.#origin);
+  };
+
+  #ended(): void {
+    this.#watch.noteActivity(this.#origin);
+    this.#watch.audit.cleared.add(this.#suspicion);
+  }
 }
 
 function auditedPeer(
@@ -155,22 +199,26 @@ function auditedPeer(
         () => !audit.served.has(prefix),
       );
   };
-  const get = (_: object, method: string): Method | undefined => {
+  const audited = (method: string): Method | undefined => {
     const call = Reflect.get(peer, method) as Method | undefined;
     if (call === undefined) return undefined;
     // `JSON.stringify` calls this on any state that holds a peer.
     if (method === 'toJSON') return call;
+    const name = prefix + method;
     return (argument, options) => {
       noteActivity();
-      onCall(prefix + method);
+      onCall(name);
       const origin = audit.here();
-      checkBytes(audit, prefix + method, argument);
-      checkCallOptions(audit, prefix + method, options, ['timeoutMs', 'signal']);
+      checkBytes(audit, name, argument);
+      checkCallOptions(audit, name, options, CALL_OPTIONS);
       const reply = call(argument, options);
-      reply.catch((error: RpcError) => failed(error, prefix + method, origin));
+      reply.catch((error: RpcError) => failed(error, name, origin));
       return reply;
     };
   };
+  const methods = new Map<string, Method | undefined>();
+  const get = (_: object, method: string): Method | undefined =>
+    methods.get(method) ?? methods.getOrInsertComputed(method, audited);
   return new Proxy({}, { get });
 }
 

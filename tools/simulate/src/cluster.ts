@@ -5,7 +5,7 @@ import { Interrupted, type ScriptWorld, type Violation } from '@lockstep/simulat
 import { violationOf, type Audit, type Problem } from './audit.ts';
 import type { Boot } from './boot.ts';
 import { brief } from './brief.ts';
-import { Conditions, withoutNodes } from './conditions.ts';
+import { Conditions, withoutNodes, type Check } from './conditions.ts';
 import { abort, fail } from './fail.ts';
 import { Recovery } from './harsh/recovery.ts';
 import { isReadBack, kindOf, type BadPrefix, type Entry } from './history.ts';
@@ -43,6 +43,14 @@ interface PendingCall {
   readonly reject: (error: unknown) => void;
 }
 
+/** A condition that must hold after every event. */
+interface Invariant {
+  readonly name: string;
+  readonly check: Check;
+  /** The name of the suspicion that it only ever held because no node was up. */
+  readonly suspicion: string;
+}
+
 /** Implements {@link Cluster} for one run. */
 export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   readonly servers: readonly NodeId[];
@@ -69,7 +77,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   onCall: ((node: NodeId, method: string) => void) | undefined;
   /** The script's last call. */
   callee: { readonly id: NodeId; readonly method: string } | undefined;
-  readonly #invariants: [name: string, holds: Condition][];
+  readonly #invariants: Invariant[];
   readonly #model: SimulationOptions['model'];
   readonly #hasRandomFaults: boolean;
   readonly #run: RunContext;
@@ -84,7 +92,6 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     const { invariants = {}, model, faults } = options;
     this.servers = world.servers;
     this.clients = world.nodes.slice(world.servers.length);
-    this.#invariants = Object.entries(invariants);
     this.#model = model;
     this.#hasRandomFaults = Boolean(faults);
     this.#run = run;
@@ -92,6 +99,7 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     this.#usual = faultFreeWorld(options);
     this.recovery = new Recovery(run.audit);
     this.#conditions = new Conditions(world, run.audit);
+    this.#invariants = Object.entries(invariants).map(([name, holds]) => this.#invariantOf(name, holds));
     this.quietCalls = new QuietCalls(world, run.audit, this.#conditions);
   }
 
@@ -232,16 +240,20 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
   }
 
   invariant(name: string, holds: Condition): void {
-    this.#invariants.push([name, holds]);
+    this.#invariants.push(this.#invariantOf(name, holds));
     this.#audit.suspect(withoutNodes(name, this.#audit.here()));
     this.checkInvariants();
   }
 
+  #invariantOf(name: string, holds: Condition): Invariant {
+    return { name, check: this.#conditions.prepare(name, holds), suspicion: withoutNodes(name).name };
+  }
+
   checkInvariants(): void {
-    for (const [name, holds] of this.#invariants) {
-      const result = this.#conditions.evaluate(name, holds);
+    for (const { name, check, suspicion } of this.#invariants) {
+      const result = check();
       if (result === false) abort(this.world, this.#audit, name, `The invariant "${name}" doesn't hold.`);
-      if (result === true) this.#audit.cleared.add(`no node for ${name}`);
+      if (result === true) this.#audit.cleared.add(suspicion);
     }
   }
 
@@ -250,9 +262,10 @@ export class SimulatedCluster extends BaseCluster<Boot> implements Cluster {
     const { withinMs = WAIT_MS } = options;
     const message = `The test waited ${withinMs} ms for "${name}", but it didn't happen.`;
     const problem = withoutNodes(name, this.#audit.here());
+    const check = this.#conditions.prepare(name, holds);
     let result: boolean | 'vacuous' = false;
     const isMet = (): boolean => {
-      result = this.#starting().length === 0 && this.#conditions.evaluate(name, holds);
+      result = this.#starting().length === 0 && check();
       return result === 'vacuous' ? this.#audit.isIntended(problem.name) : result;
     };
     const violation = (): Violation => {

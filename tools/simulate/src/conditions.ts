@@ -5,8 +5,11 @@ import type { Boot } from './boot.ts';
 import { brief } from './brief.ts';
 import { abort } from './fail.ts';
 import { runReadOnly } from './guard.ts';
-import { runningNodes } from './running-nodes.ts';
+import { nodeLister } from './running-nodes.ts';
 import type { Condition } from './types.ts';
+
+/** Evaluates a condition. Returns `vacuous` if it holds for an empty list of nodes. */
+export type Check = () => boolean | 'vacuous';
 
 /** Evaluates the user's conditions, and fails the run if one is broken code. */
 export class Conditions {
@@ -20,13 +23,11 @@ export class Conditions {
   }
 
   /**
-   * Returns `vacuous` if the condition holds for an empty list of nodes.
+   * Prepares a condition to be evaluated many times.
    *
    * @param without nodes that the condition doesn't get, even if they're up.
    */
-  evaluate(name: string, holds: Condition, without: readonly NodeId[] = []): boolean | 'vacuous' {
-    if (typeof holds !== 'function') this.#abort('check', 'A condition needs a name, and then a function.');
-    let result: unknown;
+  prepare(name: string, holds: Condition, without: readonly NodeId[] = []): Check {
     let isVacuous = false;
     const onEmpty = (ids: readonly NodeId[]): void => {
       if (ids.length > 0) isVacuous = true;
@@ -36,17 +37,28 @@ export class Conditions {
           message: `"${name}" checks the clients, but there are none.`,
         });
     };
+    const listNodes = nodeLister(this.#world, onEmpty, without);
+    const ask = (): unknown => holds(listNodes());
+    return () => {
+      if (typeof holds !== 'function') this.#abort('check', 'A condition needs a name, and then a function.');
+      isVacuous = false;
+      const result = this.#evaluate(name, ask, without);
+      return result && isVacuous ? 'vacuous' : result;
+    };
+  }
+
+  #evaluate(name: string, ask: () => unknown, without: readonly NodeId[]): boolean {
+    let result: unknown;
     try {
       this.isEvaluating = true;
-      const nodes = runningNodes(this.#world, onEmpty, without);
-      result = runReadOnly(undefined, () => holds(nodes));
+      result = runReadOnly(undefined, ask);
     } catch (error) {
       const hint = error instanceof TypeError ? this.#hintAtMissing(without) : '';
       this.#abort(name, `The condition "${name}" threw ${brief(error)}${hint}`);
     } finally {
       this.isEvaluating = false;
     }
-    if (typeof result === 'boolean') return result && isVacuous ? 'vacuous' : result;
+    if (typeof result === 'boolean') return result;
     const given = result instanceof Promise ? 'a promise' : brief(result);
     return this.#abort('check', `The condition "${name}" must return true or false, not ${given}.`);
   }
@@ -65,7 +77,7 @@ export class Conditions {
 }
 
 /** The problem of a condition that held for an empty list of nodes. */
-export function withoutNodes(name: string, origin: unknown): Problem {
+export function withoutNodes(name: string, origin?: unknown): Problem {
   return {
     name: `no node for ${name}`,
     message: `"${name}" held only because none of its nodes was up.`,

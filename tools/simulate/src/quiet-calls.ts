@@ -101,7 +101,7 @@ export class QuietCalls {
   #isMet(name: string, holds: Condition, { without }: Quiet): boolean {
     let hasNode = false;
     const watched: Condition = (nodes) => holds(noting(nodes, () => (hasNode = true)));
-    const result = this.#conditions.evaluate(name, typeof holds === 'function' ? watched : holds, without);
+    const result = this.#conditions.prepare(name, typeof holds === 'function' ? watched : holds, without)();
     if (result === false) return false;
     // No other node will join the period, so waiting wouldn't help.
     if (result === 'vacuous' || !hasNode) {

@@ -114,6 +114,17 @@ test.each<[string, Partial<Simulation>]>([
   expect(message).toMatch(/at slip .*broken-code\.test\.ts:\d+/);
 });
 
+test('a node may add a method to the service that it serves', () =>
+  simulate({
+    ...QUICK,
+    server(host) {
+      const service = {};
+      host.serve(service);
+      host.clock.after(100, () => void Object.assign(service, { vote: ignore }));
+      for (const ms of [1, 200]) host.clock.after(ms, () => void peer(host).vote(1).catch(ignore));
+    },
+  }));
+
 test('a node may serve a method only later', () =>
   simulate({
     ...QUICK,
@@ -288,6 +299,17 @@ describe('a check needs something to look at', () => {
 
   test('a condition may count the nodes', () =>
     simulate(allDown((cluster) => cluster.until('all down', ({ servers }) => servers.length === 0))));
+});
+
+test("a condition that empties its list of nodes doesn't change the next check's", async () => {
+  const counts = new Set<number>();
+  const script = (cluster: Cluster): Promise<void> => {
+    cluster.invariant('emptied', ({ servers }) => Boolean(counts.add(Object(servers).splice(0).length)));
+    cluster.invariant('whole', ({ servers }) => servers.length === 3);
+    return cluster.sleep(100);
+  };
+  await simulate({ ...calling(ignore), script });
+  expect([...counts]).toEqual([3]);
 });
 
 test('a mistyped name in intended is shown beside the right one', async () => {
