@@ -90,6 +90,12 @@ export function shapeOf(value: unknown, depth: number): string {
   if (typeof value !== 'object' || depth === 0) return '';
   if (Array.isArray(value)) return value.length === 0 ? '[]' : `[${shapeOf(value[0], depth - 1)}…]`;
   if (Object.getPrototypeOf(value) !== Object.prototype) return '';
-  const fields = Object.entries(value).filter(([name]) => WORD.test(name));
-  return `{${fields.map(([name, field]) => `${name}:${shapeOf(field, depth - 1)}`).join()}}`;
+  // This runs for each message of a watched run, so it makes no lists.
+  let fields = '';
+  for (const name in value) {
+    if (!WORD.test(name)) continue;
+    const field = `${name}:${shapeOf(Reflect.get(value, name), depth - 1)}`;
+    fields = fields === '' ? field : `${fields},${field}`;
+  }
+  return `{${fields}}`;
 }
