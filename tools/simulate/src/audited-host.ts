@@ -13,6 +13,7 @@ import {
   type Logger,
   type NodeId,
 } from '@lockstep/api';
+import type { RunOptions } from '@lockstep/simulator/suite';
 import { types } from 'node:util';
 import type { Audit } from './audit.ts';
 import { checkBytes, checkCallOptions } from './argument-checks.ts';
@@ -82,6 +83,7 @@ function auditedService<Service extends object>(
   const { audit } = watch;
   const origin = new Error('served');
   audit.served.add(prefix);
+  audit.serviceOrigins.set(`${node} ${prefix}`, origin);
   const auditors = new Map<string, MethodAuditor>();
   const auditorOf = (method: string): MethodAuditor =>
     new MethodAuditor(prefix + method, node, watch, origin);
@@ -127,8 +129,8 @@ class MethodAuditor {
     else if (!audit.cleared.has(this.#suspicion)) this.#suspect();
     try {
       const result: unknown = Reflect.apply(handler, service, args);
-      if (typeof result !== 'object' || result === null || !('then' in result)) this.#returned(result);
-      else if (types.isPromise(result)) result.then(this.#returned, this.#threw);
+      if (typeof result !== 'object' || result === null || !('then' in result)) this.#ended();
+      else if (types.isPromise(result)) result.then(this.#ended, this.#threw);
       else audit.cleared.add(this.#suspicion);
       return result;
     } catch (error) {
@@ -147,25 +149,29 @@ class MethodAuditor {
     );
   }
 
-  readonly #returned = (value: unknown): void => {
-    this.#ended();
-    try {
-      copyOf(value, 'the result');
-      checkBytes(this.#watch.audit, this.#method, value, this.#origin);
-    } catch (error) {
-      this.#threw(error);
-    }
+  readonly #ended = (): void => {
+    this.#watch.noteActivity(this.#origin);
+    this.#watch.audit.cleared.add(this.#suspicion);
   };
 
   readonly #threw = (error: unknown): void => {
     this.#ended();
     this.#watch.audit.threw(error, this.#method, this.#node, this.#origin);
   };
+}
 
-  #ended(): void {
-    this.#watch.noteActivity(this.#origin);
-    this.#watch.audit.cleared.add(this.#suspicion);
-  }
+/** Shows the audit what the simulator finds when it copies a message. */
+export function contentAuditor(audit: Audit): NonNullable<RunOptions['contentListener']> {
+  const prefixOf = (scope: string): string => (scope === '' ? '' : `${scope.replaceAll('/', '.')}.`);
+  const originOf = (node: NodeId, scope: string): Error | undefined =>
+    audit.serviceOrigins.get(`${node} ${prefixOf(scope)}`);
+  return {
+    requestHasBytes: ({ scope, method }, argument) => checkBytes(audit, prefixOf(scope) + method, argument),
+    replyHasBytes: (node, { scope, method }, result) =>
+      checkBytes(audit, prefixOf(scope) + method, result, originOf(node, scope)),
+    resultRefused: (node, { scope, method }, error) =>
+      audit.threw(error, prefixOf(scope) + method, node, originOf(node, scope)),
+  };
 }
 
 function auditedPeer(
@@ -209,7 +215,6 @@ function auditedPeer(
       noteActivity();
       onCall(name);
       const origin = audit.here();
-      checkBytes(audit, name, argument);
       checkCallOptions(audit, name, options, CALL_OPTIONS);
       const reply = call(argument, options);
       reply.catch((error: RpcError) => failed(error, name, origin));

@@ -9,7 +9,7 @@ import {
   type RunResult,
 } from '@lockstep/simulator/suite';
 import { Audit, type Findings, type Problem } from './audit.ts';
-import { auditedHost, type HostWatch } from './audited-host.ts';
+import { auditedHost, contentAuditor, type HostWatch } from './audited-host.ts';
 import { Boot } from './boot.ts';
 import { brief } from './brief.ts';
 import { SimulatedCluster } from './cluster.ts';
@@ -122,6 +122,7 @@ async function execute(
   const result = await runSimulation({
     ...choice,
     ...watchers(audit, rejections, machines, (problem) => subject.onRealWork?.(choice.seed, problem)),
+    contentListener: contentAuditor(audit),
     lab: lab as Lab,
     test: TEST,
     inspect: choice.record === true,

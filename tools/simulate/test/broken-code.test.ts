@@ -61,6 +61,15 @@ describe('a programming error fails the run, unless it is intended', () => {
     ['no answer to log.vote', (host) => peer(host.scope('log')).vote(1)],
   ])('%s', (property, call) => expectProblem(calling(ignore, call), property, 'n1'));
 
+  test("a result that can't be sent, in a nested scope", () => {
+    const server = (host: Host): void => {
+      const inner = host.scope('log').scope('votes');
+      inner.serve({ vote: () => new Map() });
+      if (host.id === 'n1') host.clock.after(1, () => void peer(inner).vote(1).catch(ignore));
+    };
+    return expectProblem({ ...QUICK, server }, 'NotPlainData in log.votes.vote', 'n2');
+  });
+
   test('a handler that never returns, unless the test has no random faults', async () => {
     await expectProblem({ ...calling(never), faults: { crashes: false } }, 'no answer to vote', 'n2');
     await simulate(calling(never));

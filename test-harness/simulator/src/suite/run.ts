@@ -87,6 +87,8 @@ export interface RunOptions {
   readonly onNodeEvent?: (node: NodeId, atMs: number) => void;
   /** Called after each event of a node, before the lab samples it. It must not affect the run. */
   readonly onNodeLook?: () => void;
+  /** Learns what the copy of each message finds, so that its checks needn't walk the message again. */
+  readonly contentListener?: ContentListener;
   /** Finds the lines of a user's test in an error's stack, so that a report can show them. */
   readonly testFrames?: (error: unknown) => TestFrames;
   /** Called before a student's own test starts, with the place for what that test prints. */
@@ -216,4 +218,18 @@ export interface BoundResult {
   readonly value: number;
   readonly atLeast?: number;
   readonly atMost?: number;
+}
+
+/** The method that a request or a reply belongs to. */
+export interface MethodInScope {
+  readonly scope: string;
+  readonly method: string;
+}
+
+/** Listens for remarkable contents of messages. It gets the sender's original values. */
+export interface ContentListener {
+  requestHasBytes(call: MethodInScope, argument: unknown): void;
+  replyHasBytes(sender: NodeId, call: MethodInScope, result: unknown): void;
+  /** The caller gets an error instead of this result. */
+  resultRefused(sender: NodeId, call: MethodInScope, error: unknown): void;
 }

@@ -17,6 +17,7 @@ export interface ValueCopy {
 
 let bytes = 0;
 let hash = 0;
+let hasByteArray = false;
 let parts = new PartCount(undefined, '');
 
 /** As on a real host. Many references to one long string take little memory, but each must be hashed. */
@@ -28,8 +29,8 @@ const INHERITED = new Set(Object.getOwnPropertyNames(Object.prototype));
 /** Thrown during the copy. The caller then runs `encode` to find the path of the bad value. */
 const REFUSED = new NotPlainData('not plain data');
 
-/** The size and hash of the value that {@link copyPlain} copied last. The next copy overwrites them. */
-export const lastCopy = { bytes: 0, hash: 0 };
+/** Describes the value that {@link copyPlain} copied last. The next copy overwrites it. */
+export const lastCopy = { bytes: 0, hash: 0, hasByteArray: false };
 
 /** The size of all copies so far. It measures the simulator's own work, and never affects a run. */
 export const allCopies = { bytes: 0 };
@@ -50,14 +51,17 @@ export function copyPlain(value: unknown, what: string): unknown {
   // A getter may call the Host and reenter this function, so save the outer walk's totals.
   const outerBytes = bytes;
   const outerHash = hash;
+  const outerHasByteArray = hasByteArray;
   const outerParts = parts;
   parts = new PartCount(value, what);
   bytes = 0;
   hash = 0x2545f491;
+  hasByteArray = false;
   try {
     const copy = walk(value, 0);
     lastCopy.bytes = bytes;
     lastCopy.hash = hash;
+    lastCopy.hasByteArray = hasByteArray;
     allCopies.bytes += bytes;
     return copy;
   } catch (error) {
@@ -71,6 +75,7 @@ export function copyPlain(value: unknown, what: string): unknown {
   } finally {
     bytes = outerBytes;
     hash = outerHash;
+    hasByteArray = outerHasByteArray;
     parts = outerParts;
   }
 }
@@ -288,6 +293,7 @@ function walkArray(value: readonly unknown[], depth: number): unknown[] {
 
 function walkBytes(value: Uint8Array): Uint8Array {
   const copy = new Uint8Array(value);
+  hasByteArray = true;
   parts.addText(copy.length);
   bytes += 1 + copy.length;
   mixIn(10);

@@ -166,8 +166,9 @@ function startCall(
     world.facts?.unsendable(node.id, to.method, why);
     return invalidArgument(`${to.method}: ${why}`);
   }
-  const { bytes, hash } = lastCopy;
+  const { bytes, hash, hasByteArray } = lastCopy;
   hostWork.steps += bytes;
+  if (hasByteArray) world.contentListener?.requestHasBytes(to, args);
 
   // A test may crash the node just before or just after this message.
   if (!incarnation.effect()) return never();

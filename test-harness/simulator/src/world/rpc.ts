@@ -297,12 +297,14 @@ function reply(
   } catch (thrown) {
     const why = describeRefusal(thrown, world.isProxy);
     world.facts?.unsendable(incarnation.node.id, call.method, why);
+    world.contentListener?.resultRefused(incarnation.node.id, call, thrown);
     const message = `${call.name}: ${why}`;
     content = copyPlain(message, 'the result');
     error = { ok: false, code: 'handler-failed', message };
   }
   const { node } = incarnation;
   const message = new Reply(call, content, lastCopy.bytes, lastCopy.hash, error);
+  if (lastCopy.hasByteArray && outcome.ok) world.contentListener?.replyHasBytes(node.id, call, outcome.value);
   message.received = fact;
   if (handled !== undefined) world.recorder?.lines?.handlerEnded(handled, outcome.ok);
   message.lines = world.recorder?.lines?.returnLines;

@@ -78,6 +78,7 @@ export function buildWorld(
   });
   world.census = onRepeat && new RepeatDetector(onRepeat);
   world.stopsFlood = options.stopsFlood === true;
+  world.contentListener = options.contentListener;
   world.testFrames = options.testFrames;
   if (options.explore === true) world.novelty = new Novelty();
   if (options.listsActions === true) world.actionLog = new ActionLog(world);

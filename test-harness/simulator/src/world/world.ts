@@ -164,6 +164,8 @@ export class World {
   stopsFlood = false;
   /** See `RunOptions`. */
   testFrames: RunOptions['testFrames'] = undefined;
+  /** See `RunOptions`. */
+  contentListener: RunOptions['contentListener'] = undefined;
   /** Counts the calls from code under test into the simulator. */
   readonly crossings = new Crossings();
   readonly nodes: SimNode[] = [];
