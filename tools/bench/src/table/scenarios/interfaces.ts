@@ -107,6 +107,7 @@ export const INTERFACES: readonly Scenario[] = [
     },
   },
   importing('simulate-seeds', [200, 'seeds']),
+  importing('simulate-calls', [40, 'seeds']),
   importing('simulate-store', [200, 'operations']),
   importing('linearizability', [20_000, 'operations']),
   importing('host', [2_000, 'calls']),
