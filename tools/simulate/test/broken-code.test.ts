@@ -61,6 +61,15 @@ describe('a programming error fails the run, unless it is intended', () => {
     ['no answer to log.vote', (host) => peer(host.scope('log')).vote(1)],
   ])('%s', (property, call) => expectProblem(calling(ignore, call), property, 'n1'));
 
+  test("a result that can't be sent, in a nested scope", () => {
+    const server = (host: Host): void => {
+      const inner = host.scope('log').scope('votes');
+      inner.serve({ vote: () => new Map() });
+      if (host.id === 'n1') host.clock.after(1, () => void peer(inner).vote(1).catch(ignore));
+    };
+    return expectProblem({ ...QUICK, server }, 'NotPlainData in log.votes.vote', 'n2');
+  });
+
   test('a handler that never returns, unless the test has no random faults', async () => {
     await expectProblem({ ...calling(never), faults: { crashes: false } }, 'no answer to vote', 'n2');
     await simulate(calling(never));
@@ -113,6 +122,17 @@ test.each<[string, Partial<Simulation>]>([
   const { message } = await failureOf(simulate({ ...QUICK, server: ignore, ...simulation } as Simulation));
   expect(message).toMatch(/at slip .*broken-code\.test\.ts:\d+/);
 });
+
+test('a node may add a method to the service that it serves', () =>
+  simulate({
+    ...QUICK,
+    server(host) {
+      const service = {};
+      host.serve(service);
+      host.clock.after(100, () => void Object.assign(service, { vote: ignore }));
+      for (const ms of [1, 200]) host.clock.after(ms, () => void peer(host).vote(1).catch(ignore));
+    },
+  }));
 
 test('a node may serve a method only later', () =>
   simulate({
@@ -288,6 +308,17 @@ describe('a check needs something to look at', () => {
 
   test('a condition may count the nodes', () =>
     simulate(allDown((cluster) => cluster.until('all down', ({ servers }) => servers.length === 0))));
+});
+
+test("a condition that empties its list of nodes doesn't change the next check's", async () => {
+  const counts = new Set<number>();
+  const script = (cluster: Cluster): Promise<void> => {
+    cluster.invariant('emptied', ({ servers }) => Boolean(counts.add(Object(servers).splice(0).length)));
+    cluster.invariant('whole', ({ servers }) => servers.length === 3);
+    return cluster.sleep(100);
+  };
+  await simulate({ ...calling(ignore), script });
+  expect([...counts]).toEqual([3]);
 });
 
 test('a mistyped name in intended is shown beside the right one', async () => {
