@@ -4,7 +4,7 @@
  */
 import { factsOf, methodOf, quote, quoteBriefly } from '@lockstep/test-harness/explain';
 import type { Evidence, ReceivedFact, RepliedFact, SentFact, StoreRun } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/text';
+import { formatMs } from '@lockstep/test-harness/suite';
 import { groupOf } from '../src/names.ts';
 import { configNumberOf, contentsOf, isRedirect } from './calls.ts';
 import { say } from './words.ts';

@@ -13,7 +13,7 @@ import {
   quote,
 } from '@lockstep/test-harness/explain';
 import type { Evidence, FailedRun, Finding, SentFact, Stamp, StoreRun } from '@lockstep/test-harness/explain';
-import { formatMs } from '@lockstep/test-harness/text';
+import { formatMs } from '@lockstep/test-harness/suite';
 import type { Config } from '../src/config.ts';
 import { CONFIGURATIONS, groupOf } from '../src/names.ts';
 import type { ReshardObservation } from '../src/seen.ts';

@@ -53,8 +53,8 @@ export interface PairsOptions<Machine, Clerk> {
 }
 
 /**
- * Starts each operation while each other one is in progress, and returns whether that led to {@link PAIRS_OVERLAPPED}. In one
- * round, the same first operation meets all second ones, each on its own key. The judges check the results.
+ * Starts each operation while each other one is in progress, and returns whether that led to {@link PAIRS_OVERLAPPED}.
+ * In one round, the same first operation meets all second ones, each on its own key. The judges check the results.
  */
 export async function overlapPairs<
   Clerk extends KvClerk,

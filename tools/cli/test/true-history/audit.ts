@@ -173,7 +173,8 @@ export class Audit {
     const download = assignment.sessions.find(({ at }) => at === this.#folder.workAt(assignment));
     const isLacking = download?.lacks === one.work.student;
     const isWithdrawn = isReopened(one.work, now);
-    return mayLoseTwice || isNewerThanFiles || isLacking || isWithdrawn || this.#site.hasMistake;
+    const hasMistake = this.#site.hasMistake || this.#folder.inWrongZone.has(assignment);
+    return mayLoseTwice || isNewerThanFiles || isLacking || isWithdrawn || hasMistake;
   }
 
   /** The export `csv` has the points of the settled grades, and no others. */

@@ -21,6 +21,8 @@ export class Folder {
   readonly #written = new Map<string, Files[string]>();
   /** When each path of submissions was last downloaded. */
   readonly #workAt = new Map<string, number>();
+  /** The assignments whose lists were downloaded while the teacher's profile had the wrong zone. */
+  readonly inWrongZone = new Set<Assignment>();
   readonly #listAt = new Map<Assignment, number>();
 
   constructor(path: string, site: Site) {
@@ -98,6 +100,8 @@ export class Folder {
   downloadLists(assignment: Assignment, at: number): void {
     const { classList, list } = this.#downloads;
     this.#listAt.set(assignment, at);
+    if (this.#site.profileZone === this.#term.zone) this.inWrongZone.delete(assignment);
+    else this.inWrongZone.add(assignment);
     this.#save('class.csv', classList(this.#site, at), at);
     if (list !== undefined)
       this.#save(`${assignment.name}.${list.type}`, list.text(this.#site, assignment, at), at);
@@ -140,8 +144,8 @@ export class Folder {
   }
 
   #typeTermLists(): string[] {
-    const lastListAt = Math.max(...this.#listAt.values());
-    const standing = this.#term.students.filter((one) => one.standingDays > 0 && one.joinsAt <= lastListAt);
+    const lastAt = Math.max(...this.#listAt.values(), ...this.#workAt.values());
+    const standing = this.#term.students.filter((one) => one.standingDays > 0 && one.joinsAt <= lastAt);
     const lineOf = (student: Student): string => `${emailOf(student)},${student.standingDays}`;
     const sections = this.#term.hasSections ? [`Thursday,${SECTION_DAYS}`] : [];
     const types = this.#typesDeadlines;

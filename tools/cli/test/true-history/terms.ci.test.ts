@@ -38,6 +38,9 @@ const RARE = {
   20156: 'the work changes between a new override and its first grading',
   20375: 'only a reopened attempt had an upload',
   20941: 'work arrives between a new override and its first grading',
+  21238: 'an override without work, for which the platform lists a late time',
+  21483: 'the list is from before the zone was corrected',
+  21985: 'a late newcomer has a standing extension, but the class list is old',
   3650: 'a broken upload follows a reopened attempt',
 };
 

@@ -242,11 +242,12 @@ export class Settlement {
     const policies = this.#policies;
     const last = policies.toSorted((a, b) => a.dueMs - b.dueMs).at(-1);
     if (last === undefined) return [];
-    // A student without work has no time to ask for, even if an override gives them points.
-    const withWork = row.labs.filter(({ status, hash }) => status === 'refused' || hash !== undefined);
     // A platform deducts from the total, even if only an override has given it.
     const isDeducted = last.deductedBy === 'platform' && row.points > 0;
-    const earning = withWork
+    // A student without work has no time to ask for. But if the platform lists one, it deducts by that.
+    const hasListedTime = isDeducted && this.#time !== undefined;
+    const earning = row.labs
+      .filter(({ status, hash }) => status === 'refused' || hash !== undefined || hasListedTime)
       .filter(({ points }) => points > 0 || isDeducted)
       .flatMap((lab) => this.#policyOf(lab) ?? this.#grading.late ?? []);
     const own = earning.map((policy) => this.#ownPolicy(policy));
