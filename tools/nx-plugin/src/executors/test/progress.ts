@@ -3,13 +3,16 @@ import { join, relative } from 'node:path';
 import type { Reporter } from 'vitest/node';
 import { PROGRESS_FILE } from './counts.ts';
 
-/** A vitest reporter that keeps a file with the test files that are running. Nx would hold back printed lines. */
+/** A vitest reporter that keeps a list of the test files that run or have failed. Nx would hold back printed lines. */
 export function progressReporter(root: string): Reporter {
   const file = join(root, PROGRESS_FILE);
   const running = new Set<string>();
+  const failed: string[] = [];
   let [done, all] = [0, 0];
   const write = (): void => {
-    const lines = [...running].map((path) => `\n    ${relative(root, path)}`);
+    const lines = [...[...running].map((path) => relative(root, path)), ...failed].map(
+      (line) => `\n    ${line}`,
+    );
     writeWhole(file, `${done} of ${all} test files are done.${lines.join('')}`, { isScratch: true });
   };
   return {
@@ -20,8 +23,9 @@ export function progressReporter(root: string): Reporter {
       running.add(moduleId);
       write();
     },
-    onTestModuleEnd({ moduleId }) {
-      running.delete(moduleId);
+    onTestModuleEnd(module) {
+      running.delete(module.moduleId);
+      if (!module.ok()) failed.push(`✗ ${relative(root, module.moduleId)}`);
       done++;
       write();
     },
