@@ -30,8 +30,8 @@ const OUTPUT_DIGITS = 5;
  * when workers stop responding. It stores nothing on disk. After a restart, it finds the committed outputs in the
  * shared file system and asks the workers which map outputs they have.
  *
- * This class handles messages and time. The {@link JobState} tracks the tasks, the {@link Roster} tracks the workers, and
- * {@link Suspicion} tracks failed fetches. A request stays open for a while if there is no task for it. After each
+ * This class handles messages and time. The {@link JobState} tracks the tasks, the {@link Roster} tracks the workers,
+ * and {@link Suspicion} tracks failed fetches. A request stays open for a while if there is no task for it. After each
  * change, `#dispatch` answers the open requests that it can.
  */
 export class JobCoordinator implements Coordinator, CoordinatorRpc {

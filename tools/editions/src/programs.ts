@@ -98,7 +98,7 @@ async function collect(folder: string, ids: readonly string[] | undefined): Prom
     writeWhole(join(folder, lessonAsset(lesson.id)), JSON.stringify(lesson), { isScratch: true });
   for (const lab of labs) {
     const built = await buildReference(lab);
-    if (!built.ok) throw new Error(`can't build the reference of ${lab.id}: ${built.message}`);
+    if (!built.ok) throw new Error(`can't build the reference of ${lab.id}: ${String(built.message)}`);
     writeWhole(prebuiltReference(lab, folder), JSON.stringify(built.bundle), { isScratch: true });
   }
   return bundles.flatMap((bundle) => noticesInBundle(readFileSync(bundle, 'utf8')));

@@ -1,9 +1,9 @@
 /* An error may come from another realm, as in Jest, so nothing here uses `instanceof`. */
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
+const TOOLS = /@?vitest|vite(-node)?|tsx|@?jest[a-z-]*|(@cspotcode[\\/])?source-map-support/;
 /** Node and test runners use the machine on behalf of `console.log`, assertions and stack traces. */
-export const TOOLING =
-  /(^|[( ])node:|[\\/]node_modules[\\/](@?vitest|vite(-node)?|tsx|@?jest[a-z-]*|(@cspotcode[\\/])?source-map-support)[\\/]/;
+export const TOOLING = new RegExp(String.raw`(^|[( ])node:|[\\/]node_modules[\\/](${TOOLS.source})[\\/]`);
 const IN_A_LIBRARY = /[\\/]node_modules[\\/]/;
 const INSTALLED_HARNESS = /[\\/]node_modules[\\/](lockstep|chai|expect)[\\/]/;
 /** The harness in a clone, as URLs and as paths. They're whole, because a user's project may have a `libs/api` too. */

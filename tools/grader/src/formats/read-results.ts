@@ -3,7 +3,7 @@ import { readJson, RESULTS_LIMIT } from '@lockstep/runs';
 import { parseResults } from '../migrations/results.ts';
 import { timesSchema, type Results, type Times } from './results.ts';
 
-/** Reads a results file with any name. Returns `undefined` if it is missing or invalid. Throws {@link SizeLimitError}. */
+/** Reads a results file with any name. Returns `undefined` if it's missing or bad. Throws {@link SizeLimitError}. */
 export function readResults(file: string): Results | undefined {
   return readValid(file, parseResults);
 }

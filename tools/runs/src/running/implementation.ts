@@ -97,7 +97,7 @@ export class ReferenceCache {
   /** The lab's bundled reference. Throws if it doesn't build, which is a bug in Lockstep. */
   async bundle(labId: string): Promise<Bundle> {
     const outcome = await this.#build(labId);
-    if (!outcome.ok) throw new Error(`the reference of ${labId} cannot be built: ${outcome.message}`);
+    if (!outcome.ok) throw new Error(`the reference of ${labId} cannot be built: ${String(outcome.message)}`);
     return outcome.bundle;
   }
 

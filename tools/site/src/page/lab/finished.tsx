@@ -147,6 +147,7 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
   const isLabDone =
     next === undefined && content.parts.every(({ id }) => id === '0' || progress.done.parts.includes(id));
   const nextPart = content.parts.find(({ id }) => id === next?.step?.part);
+  const nextLabel = next ? say('Next: {1}', next.title) : say('Choose another lab');
   const points = shownPoints(progress.parts.get(part.id)?.maxPoints ?? 0);
   const figures = [
     points > 0 ? [`+${points}`, say('points')] : [String(part.tests.length), say('tests passed')],
@@ -175,13 +176,7 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
       <p class="onward">
         <Onward
           href={next === undefined ? '#/' : href(next.id)}
-          label={
-            nextPart
-              ? formatPartTitle(nextPart)
-              : next
-                ? say('Next: {1}', next.title)
-                : say('Choose another lab')
-          }
+          label={nextPart ? formatPartTitle(nextPart) : nextLabel}
         />
         {part.id !== '0' && (
           <a class="button" href={`#/playground/${lab.id}/free/own`}>

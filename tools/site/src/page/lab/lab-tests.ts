@@ -60,6 +60,8 @@ export interface LabTests {
   wanted(asked: RequestedRun): Promise<RunCandidates>;
 }
 
+type RunOnce = (code: CodeUnderTest, tested: CodeVersion, step?: PageStep) => Promise<TestRun | undefined>;
+
 const FIRST_CHOICE: Choice = { scope: STEP, seeds: COUNTING_SEEDS, seed: undefined, isOnOwn: false };
 
 /** Runs a lab's tests on the student's work, and keeps the results. */
@@ -81,11 +83,7 @@ export function useLabTests(
   /** The code of this page's last run, and of all its runs. History has the files, but not their lower layers. */
   const lastTested = useRef(current);
   const { current: subjects } = useRef(new Map<string, CodeUnderTest>());
-  const runOnce = async (
-    code: CodeUnderTest,
-    tested: CodeVersion,
-    step?: PageStep,
-  ): Promise<TestRun | undefined> => {
+  const runOnce: RunOnce = async (code, tested, step) => {
     const { scope, seeds, seed } = choice.get();
     const first = failingIn(progressOn(tested));
     const parts = isOwnScope(scope) ? own.list(code, scope) : partsIn(content, scope, step);

@@ -24,7 +24,7 @@ export function truncateLabel(text: string, width: number, size: number): string
   );
 }
 
-/** Like {@link truncateToWidth}, but a text that ends in a quoted value loses its words first. The value is what differs. */
+/** Like {@link truncateToWidth}, but keeps a quoted value at the end, because the value is what differs. */
 export function truncateToken(text: string, width: number): string {
   const [, words = '', value = ''] = /^([^"]*)("[^"]*")$/.exec(text) ?? [];
   const kept = Array.from(words.trimEnd());
