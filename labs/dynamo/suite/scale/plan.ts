@@ -1,7 +1,7 @@
 import { MESSAGE_LIFETIME_MS } from '@lockstep/api';
 import type { DynamoOptions } from '@lockstep/api';
 import { drawEach, drawLogarithmic, drawScales } from '@lockstep/test-harness/services';
-import type { Dimensions, Drawn, DimensionValues } from '@lockstep/test-harness/services';
+import type { Dimensions, Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 
 /** The sizes, counts and durations of a step. The handout lists the largest values. */
@@ -48,7 +48,7 @@ export const DIMENSIONS = {
 type Name = keyof typeof DIMENSIONS;
 
 /** The values of one step. */
-export type Scale = DimensionValues<typeof DIMENSIONS>;
+export type Scale = Scaled<typeof DIMENSIONS>;
 
 /**
  * The dimensions that can take extreme values in one kind of step. We keep the kinds separate, because combining

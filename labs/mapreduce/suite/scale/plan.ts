@@ -1,6 +1,6 @@
 import { DEFAULT_WORKER_TIMEOUT_MS } from '@lockstep/api';
 import { drawEach, drawLogarithmic, drawScaledRounds, drawScales } from '@lockstep/test-harness/services';
-import type { Drawn, DimensionValues } from '@lockstep/test-harness/services';
+import type { Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 import type { AppName } from '../../src/apps.ts';
 import { WORKER_TIMEOUT_MS } from '../shared/limits.ts';
@@ -69,8 +69,8 @@ export interface Step {
    */
   readonly kind: 'calm' | 'faults' | 'lost' | 'apart' | 'needed' | 'waiting';
   readonly workers: number;
-  readonly conditions: DimensionValues<typeof CONDITIONS>;
-  readonly faults: DimensionValues<typeof FAULTS>;
+  readonly conditions: Scaled<typeof CONDITIONS>;
+  readonly faults: Scaled<typeof FAULTS>;
   readonly style: Drawn<typeof STYLE>;
 }
 
@@ -258,7 +258,7 @@ const JOB_STYLE = {
 
 /** A job with a few extreme sizes. */
 export interface SizedJob {
-  readonly sizes: Partial<DimensionValues<typeof DATA & typeof TASKS>>;
+  readonly sizes: Partial<Scaled<typeof DATA & typeof TASKS>>;
   readonly style: Drawn<typeof JOB_STYLE>;
   /** The smallest block size of each store. A job with much data gets larger blocks. */
   readonly blockBytes: { readonly shared: number; readonly local: number };

@@ -1,7 +1,7 @@
 import { CLOCK_SKEW_MS } from '@lockstep/api';
 import { MAX_PACKET_BYTES } from '@lockstep/guest-machine';
 import { drawEach, drawLogarithmic, drawScaledRounds, drawScales } from '@lockstep/test-harness/services';
-import type { Dimension, Drawn, DimensionValues } from '@lockstep/test-harness/services';
+import type { Dimension, Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
 import { MAX_LAG_INSTRUCTIONS, MAX_WAITING_PACKETS } from '../../src/numbers.ts';
 import { FAILOVER_MS } from '../shared/limits.ts';
@@ -45,7 +45,7 @@ const LOAD_FAULTS = {
 } as const;
 
 /** Many requests or large ones, on hardware that handles all of them slowly. */
-export interface Load extends DimensionValues<typeof LOAD>, Drawn<typeof LOAD_FAULTS> {
+export interface Load extends Scaled<typeof LOAD>, Drawn<typeof LOAD_FAULTS> {
   readonly requests: number;
 }
 
@@ -80,7 +80,7 @@ function drawSlowLoad(draw: Draw): Load {
 export const BACKLOG = { packets: { least: 1, usual: 80, most: 1_400 }, bytes: PACKET_BYTES } as const;
 
 /** The guest's packets pile up while the live server can't send them. */
-export interface Backlog extends DimensionValues<typeof BACKLOG> {
+export interface Backlog extends Scaled<typeof BACKLOG> {
   /**
    * Which server ends up sending the packets. It can be the live server, its backup, or a spare that joins meanwhile.
    */
@@ -102,7 +102,7 @@ const FLOOD = { packets: { least: 100, usual: 100, most: 1_400 } } as const;
 const SLOW = { slowMs: { least: 1_000, usual: 1_000, most: 90_000 } } as const;
 
 /** A flood of packets leaves a very slow backup far behind. Then one of the two servers may crash. */
-export interface Lag extends DimensionValues<typeof FLOOD & typeof SLOW> {
+export interface Lag extends Scaled<typeof FLOOD & typeof SLOW> {
   readonly victim: 'live' | 'backup' | 'none';
 }
 
@@ -137,7 +137,7 @@ const TAKEOVER_FAULTS = {
 } as const;
 
 /** One of the two servers fails, and the other's devices are slow or unreachable for a long time. */
-export type Takeover = DimensionValues<typeof TAKEOVER & typeof DEVICES & typeof FLOOD> &
+export type Takeover = Scaled<typeof TAKEOVER & typeof DEVICES & typeof FLOOD> &
   Drawn<typeof TAKEOVER_FAULTS>;
 
 /**
@@ -191,7 +191,7 @@ const JOIN_FAULTS = {
 } as const;
 
 /** A spare joins a busy server over a slow channel, and then has to take over. */
-export type Join = DimensionValues<typeof JOIN> & Drawn<typeof JOIN_FAULTS>;
+export type Join = Scaled<typeof JOIN> & Drawn<typeof JOIN_FAULTS>;
 
 /** Draws a join. */
 function drawJoin(draw: Draw): Join {
@@ -330,7 +330,7 @@ const DEADLINE = {
 } as const;
 
 /** A device is unreachable while requests pile up. */
-export interface Deadline extends DimensionValues<typeof DEADLINE> {
+export interface Deadline extends Scaled<typeof DEADLINE> {
   readonly device: 'switch' | 'storage';
   /** The server that crashes when the outage begins. With `later`, the live server crashes when it ends. */
   readonly victim: 'none' | 'live' | 'backup' | 'later';

@@ -1,5 +1,5 @@
 import { drawEach, drawMajorityRound, drawScaledRounds, drawScales } from '@lockstep/test-harness/services';
-import type { Drawn, MajorityRound, DimensionValues } from '@lockstep/test-harness/services';
+import type { Drawn, MajorityRound, Scaled } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
 
 const SERVICE = {
@@ -75,7 +75,7 @@ const SIZE_CHOICES = {
 } as const;
 
 /** One round of sizes and faults. */
-export type SizePlan = DimensionValues<typeof SIZE_SCALES> & Drawn<typeof SIZE_CHOICES>;
+export type SizePlan = Scaled<typeof SIZE_SCALES> & Drawn<typeof SIZE_CHOICES>;
 
 /**
  * Draws a round in which all sizes are extreme. The sizes use their lower maximums, which keeps the round cheap to
@@ -155,9 +155,9 @@ export const OUTAGE_CHOICES = {
 export type OutageStep = keyof typeof OUTAGE_SCALES;
 
 /** The length of each step, and their order. */
-export type OutagePlan = DimensionValues<typeof OUTAGE_SCALES> &
+export type OutagePlan = Scaled<typeof OUTAGE_SCALES> &
   Drawn<typeof OUTAGE_CHOICES> &
-  Partial<DimensionValues<typeof WITNESS_SCALES>> & { readonly order: readonly OutageStep[] };
+  Partial<Scaled<typeof WITNESS_SCALES>> & { readonly order: readonly OutageStep[] };
 
 /** The longest that a run can take. */
 export const OUTAGES_MS = 3 * DAY;
@@ -170,7 +170,7 @@ export const OUTAGES_MS = 3 * DAY;
 function shortened({
   absenceMs,
   idleMs,
-}: DimensionValues<typeof OUTAGE_SCALES>): Partial<DimensionValues<typeof OUTAGE_SCALES>> {
+}: Scaled<typeof OUTAGE_SCALES>): Partial<Scaled<typeof OUTAGE_SCALES>> {
   return {
     absenceMs: Math.min(absenceMs, 315 * SECOND),
     idleMs: Math.min(idleMs, 68 * SECOND),
@@ -228,7 +228,7 @@ interface Topology {
 }
 
 /** The slowness and the faults of a run. */
-export interface ClusterPlan extends DimensionValues<typeof CLUSTER_SCALES>, Drawn<typeof CLUSTER_CHOICES> {
+export interface ClusterPlan extends Scaled<typeof CLUSTER_SCALES>, Drawn<typeof CLUSTER_CHOICES> {
   readonly topologies: readonly Topology[];
   readonly round: MajorityRound;
   /** The positions in `CLUSTER_STEPS` of the steps that this run includes. */

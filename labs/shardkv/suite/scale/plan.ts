@@ -1,5 +1,5 @@
 import { drawEach, drawScaledRounds, drawScales } from '@lockstep/test-harness/services';
-import type { Dimension, Drawn, DimensionValues } from '@lockstep/test-harness/services';
+import type { Dimension, Drawn, Scaled } from '@lockstep/test-harness/services';
 import type { Draw, DrawnWorld } from '@lockstep/test-harness/suite';
 import { ALL_SHARDS } from '../../src/keys.ts';
 import { IDLE_MS, SLOWEST_LINK_MS, SLOWEST_MS } from '../../src/numbers.ts';
@@ -58,9 +58,9 @@ export const SCALES = {
 /** The name of a dimension. */
 export type Scale = keyof typeof SCALES;
 
-const USUAL = Object.fromEntries(
-  Object.entries(SCALES).map(([name, { usual }]) => [name, usual]),
-) as DimensionValues<typeof SCALES>;
+const USUAL = Object.fromEntries(Object.entries(SCALES).map(([name, { usual }]) => [name, usual])) as Scaled<
+  typeof SCALES
+>;
 
 /** The choices of a step that aren't sizes. */
 const CHOICES = {
@@ -92,7 +92,7 @@ const CHOICES = {
 } as const;
 
 /** Everything that one step draws. */
-export type Step = DimensionValues<typeof SCALES> & Drawn<typeof CHOICES>;
+export type Step = Scaled<typeof SCALES> & Drawn<typeof CHOICES>;
 
 /** Everything that a seed draws. */
 export interface Plan {

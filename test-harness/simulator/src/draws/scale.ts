@@ -13,7 +13,7 @@ export interface Dimension {
 export type Dimensions = Readonly<Record<string, Dimension>>;
 
 /** One value for each dimension. */
-export type DimensionValues<T extends Dimensions> = { readonly [Name in keyof T]: number };
+export type Scaled<T extends Dimensions> = { readonly [Name in keyof T]: number };
 
 /**
  * Draws a whole number on a logarithmic scale: each power of two in the range is about as likely as any other. It uses
@@ -34,11 +34,7 @@ function bitsOf(value: number): number {
  * Draws a value for each dimension. `extremes` is how many dimensions get an extreme value; the others keep their
  * usual one. A search can also set any dimension near a constant from the code under test; see {@link Draw.aimed}.
  */
-export function drawScales<T extends Dimensions>(
-  draw: Draw,
-  dimensions: T,
-  extremes: number,
-): DimensionValues<T> {
+export function drawScales<T extends Dimensions>(draw: Draw, dimensions: T, extremes: number): Scaled<T> {
   return drawValues(draw, dimensions, draw.sample(Object.keys(dimensions), extremes));
 }
 
@@ -51,7 +47,7 @@ export function drawScaledRounds<T extends Dimensions>(
   draw: Draw,
   dimensions: T,
   { rounds, extremes }: { readonly rounds: number; readonly extremes: number },
-): DimensionValues<T>[] {
+): Scaled<T>[] {
   const names = Object.keys(dimensions);
   const deck: string[] = [];
   return Array.from({ length: rounds }, () => {
@@ -60,18 +56,14 @@ export function drawScaledRounds<T extends Dimensions>(
   });
 }
 
-function drawValues<T extends Dimensions>(
-  draw: Draw,
-  dimensions: T,
-  extreme: readonly string[],
-): DimensionValues<T> {
+function drawValues<T extends Dimensions>(draw: Draw, dimensions: T, extreme: readonly string[]): Scaled<T> {
   const values = Object.entries(dimensions).map(([name, dimension]) => {
     // Every dimension makes the same number of draws, so that a search can change one without affecting the others.
     const drawn = drawExtreme(draw, dimension);
     const aimed = draw.aimed?.(dimension.least, dimension.most);
     return [name, aimed ?? (extreme.includes(name) ? drawn : dimension.usual)];
   });
-  return Object.fromEntries(values) as DimensionValues<T>;
+  return Object.fromEntries(values) as Scaled<T>;
 }
 
 /**
