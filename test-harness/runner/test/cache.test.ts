@@ -86,7 +86,7 @@ it("checks the other user's access to our programs even if the sandbox is cached
   const cache = join(above, 'cache');
   const wallsWith = (mode: number): string[] => {
     chmodSync(above, mode);
-    const script = "console.log(...(await import('../src/process/sandbox-layers.ts')).osWalls())";
+    const script = "console.log(...(await import('../src/process/sandbox-layers.ts')).sandboxLayers())";
     const printed = execFileSync(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], {
       cwd: import.meta.dirname,
       env: { ...process.env, LOCKSTEP_CACHE: cache },
