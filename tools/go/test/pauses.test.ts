@@ -1,7 +1,7 @@
+import type { Host } from '@lockstep/api';
 import type { FailedRun } from '@lockstep/test-harness/explain';
 import type { BootContext, Violation } from '@lockstep/test-harness/suite';
 import { expect, it } from 'vitest';
-import { FakeHost } from '../../../libs/raft/test/fake-host.ts';
 import { toyLab } from '../../../test-harness/simulator/test/world/toy.ts';
 import { namingPauses } from '../src/pauses/explain.ts';
 import type { GoBlocked } from '../src/run/goroutines.ts';
@@ -23,7 +23,7 @@ const USUAL: Situation = {
 /** Returns the context of n1's boot in a recorded run. */
 function recordedBoot(worldMs: () => number): BootContext {
   return {
-    host: new FakeHost(),
+    host: { id: 'n1' } as Host,
     role: 'server',
     servers: ['n1', 'n2'],
     boot: 1,
