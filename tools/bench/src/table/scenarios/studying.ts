@@ -12,6 +12,7 @@ const LABS = {
   raft: 'A/initial-election',
   kv: 'B/basic',
   shardkv: 'B/first-get',
+  reshard: 'A/one-shard',
   dynamo: 'A/restart',
   paxos: 'A/initial-election',
   zab: 'A/initial-election',

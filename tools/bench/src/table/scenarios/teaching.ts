@@ -1,6 +1,8 @@
 /* What a teacher runs. The classes take one short test, so their rows show the work around the runs. */
+import { writeWhole } from '@lockstep/files';
 import { REPO_ROOT } from '@lockstep/test-harness/runner';
-import { readFileSync } from 'node:fs';
+import { zipSync } from 'fflate';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startRedis } from '../../cluster/redis.ts';
 import { copyFolder } from '../../copy-folder.ts';
@@ -67,6 +69,36 @@ export const TEACHING: readonly Scenario[] = [
       );
       await trial.time('`export pages`', results('export', 'pages', '--to', 'pages.zip'));
       await trial.time('`answer`', results('answer', '--student', 'student0'));
+    },
+  },
+  {
+    name: 'grade/git',
+    size: [10, 'students'],
+    needs: ['git'],
+    async run(trial) {
+      writeClass(trial);
+      const git = 'git -C "$clone" -c user.name=student -c user.email=student@example.edu';
+      await trial.prepare(
+        `for clone in class/*; do ${git} init && ${git} add . && ${git} commit -m lab && ${git} tag lab; done`,
+      );
+      trial.write('grading.yaml', `${SETTINGS}commit: { tag: lab }\n`);
+      await trial.time('a tag, `--dry-run`', grade(trial, '--dry-run'));
+      await trial.time('a tag, one test', grade(trial));
+    },
+  },
+  {
+    name: 'grade/archive',
+    size: [10, 'students'],
+    async run(trial) {
+      writeClass(trial);
+      const folder = join(trial.folder, 'class');
+      const paths = globSync('*/*.ts', { cwd: folder });
+      const files = Object.fromEntries(paths.map((path) => [path, readFileSync(join(folder, path))]));
+      writeWhole(join(trial.folder, 'class.zip'), zipSync(files), { isScratch: true });
+      await trial.time(
+        '`--dry-run`',
+        trial.lockstep('grade', 'class.zip', '--config', 'grading.yaml', '--dry-run'),
+      );
     },
   },
   {
