@@ -17,26 +17,39 @@ type Nap = readonly [ms: number, output?: object];
 async function failureOf(naps: readonly Nap[], invoked: number[] = []): Promise<string | undefined> {
   const rest = [...naps];
   let sleptMs = 0;
-  const detach = (emit: (output: Output) => void) => (ms: number) => {
+  const detach: GoServer['detach'] = (emit) => (ms) => {
     const [lengthMs = Infinity, output] = rest[0] ?? [];
     if ((sleptMs += ms) < lengthMs) return;
     sleptMs = 0;
     rest.shift();
     if (output !== undefined) emit(output as Output);
   };
-  const server = { hasBooted: true, openCalls: new Set(), invoked, detach, blocked: () => [] };
+  const server: Partial<GoServer> = {
+    hasBooted: true,
+    openCalls: new Set(),
+    invoked,
+    detach,
+    blocked: () => [],
+  };
   const run = { ...freshGoRun(), year: yearNamed('2025') };
-  run.servers.set('s0', server as unknown as GoServer);
+  run.servers.set('s0', server as GoServer);
   const ignore = (): void => undefined;
   const fail = (violation: Violation): never => {
     throw new ViolationError(violation);
   };
-  const world = { nodes: [], driver: () => ({}), isUp: () => false, crash: ignore, restart: ignore, fail };
+  const world: Partial<ScriptWorld> = {
+    nodes: [],
+    driver: () => ({}),
+    isUp: () => false,
+    crash: ignore,
+    restart: ignore,
+    fail,
+  };
   const script = async (own: ScriptWorld): Promise<void> => {
     own.crash('s0');
     own.restart('s1');
   };
-  return withKill(world as unknown as ScriptWorld, run, script, { needsSilence: true }).then(
+  return withKill(world as ScriptWorld, run, script, { needsSilence: true }).then(
     () => undefined,
     (error: unknown) => ViolationError.violationOf(error)?.phrase?.id ?? String(error),
   );
