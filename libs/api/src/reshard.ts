@@ -66,7 +66,7 @@ export interface ReshardPlace {
  *   no matter how many servers crash and restart.
  * - A request from a controller that has fallen behind does no harm, however late it arrives.
  * - Shards that don't move are served throughout a change, and their operations don't wait for it. On a reliable
- *   network, such a `get` may take 50 ms on average.
+ *   network, such a `get` must take at most 50 ms on average.
  * - Once a change is complete, the old owners must delete the shards that have moved, without any further request. A
  *   group may keep a constant number of bytes per shard. The data may remain in Raft's last snapshot until the next
  *   snapshot is due.

@@ -42,7 +42,7 @@ export const moves: GoTest[] = [
     ...shared.unaffected,
     about:
       "A group joins, leaves, and joins again with empty disks. Meanwhile, a Get on a shard that doesn't " +
-      'move may take 50 ms on average.',
+      'move must take at most 50 ms on average.',
     points: 4,
   },
   { ...checkingRejections(shared.clerks), points: 7 },
