@@ -59,13 +59,13 @@ export interface Language {
   /** Returns the files that the student wrote for this lab, for plagiarism checks. It needs no compiler. */
   ownFiles(lab: Pick<LabInfo, 'id'>, sources: Sources): ReadonlyMap<string, string>;
   /** Returns the parts that replace all of the lab's tests, if the course's lab is too different to share any. */
-  partsOf?(lab: Pick<LabInfo, 'id'>, dialect: Dialect): readonly PartInfo[] | undefined;
+  partsOf?(lab: Pick<LabInfo, 'id'>, dialect: Pick<Dialect, 'edition'>): readonly PartInfo[] | undefined;
   /** Returns each result that {@link partsOf} can have, the latest year's first, or only that of one year. */
   suitesOf?(lab: Pick<LabInfo, 'id'>, year?: string): readonly (readonly PartInfo[])[];
   /** Returns the part that a year, by default the latest, has besides the lab's own. */
   extraPartOf?(lab: Pick<LabInfo, 'id'>, year?: string): ExtraPart | undefined;
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */
-  whySkipped(test: string, dialect: Dialect): Text | undefined;
+  whySkipped(test: string, dialect: Pick<Dialect, 'edition'>): Text | undefined;
   /** Describes a test that has another script in this language. */
   textOf?(test: string, dialect: Dialect): { readonly title: string; readonly about: string } | undefined;
   /** False for a saved bundle that another version of Lockstep has compiled. Its run can't be repeated. */

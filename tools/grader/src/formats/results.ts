@@ -359,7 +359,7 @@ export const resultsSchema = z.strictObject({
         .array(z.string())
         .exactOptional()
         .describe(
-          'Tests that are newer than the catalogue. They count for this class only if `grading.yaml` lists them.',
+          'Tests for this class that are newer than the catalogue. They count only if `grading.yaml` lists them.',
         ),
       terms: recordedTermsSchema
         .extend({ release: releaseNumber })

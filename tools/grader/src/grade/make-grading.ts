@@ -23,6 +23,7 @@ import { chooseCatalogue, gradedCatalogue } from '../settings/choose-catalogue.t
 import type { Catalogue } from '../formats/terms.ts';
 import { suiteFiles } from '../settings/suite-files.ts';
 import { commitRuleOf } from '../settings/commit-rule.ts';
+import { applicableTests } from '../read/applicable-tests.ts';
 import { readClass } from '../read/read-class.ts';
 import { doubtsOnPlans, notesOnPlans } from '../read/plan-notes.ts';
 import { isSameAssignment } from '../reconcile/same-assignment.ts';
@@ -48,12 +49,12 @@ export interface GradingInput {
   readonly secret?: string | undefined;
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** The class's earlier results. The class is graded on the same tests as before. */
-  readonly before?: ResultsHeader | undefined;
+  readonly before?: (ResultsHeader & Partial<Results>) | undefined;
   /** The catalogues that the caller has chosen, by lab. Default: by `testsFrom` and the earlier results. */
   readonly catalogues?: Readonly<Record<string, Catalogue>>;
   /** The folder for this grading's results. */
   readonly out?: string;
-  /** If `termLateDays` doesn't list that folder, the submissions show which assignment this is. */
+  /** They show the class's languages. If `termLateDays` doesn't list that folder, they also show the assignment. */
   readonly submissions?: readonly Submission[];
   readonly isDryRun?: boolean;
   /** Loads a lab with additional suite files. */
@@ -82,6 +83,7 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
   });
   const language = await otherLanguage();
   const goEdition = config.goEdition === undefined ? undefined : await readEdition(String(config.goEdition));
+  const work = { submissions: input.submissions ?? [], rows: input.before?.submissions ?? [] };
   const plans: LabPlan[] = [];
   for (const lab of labs) {
     const own = config.labs?.[lab.id] ?? {};
@@ -103,7 +105,8 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     const plan = assignment
       ? atSetting(locate, ['assignments', assignment.name], () => planAssignment(planned))
       : atSetting(locate, ['labs', lab.id], () => planLab(planned));
-    plans.push(earlier === undefined ? plan : hardestFirst(plan, earlier));
+    const laterTests = await applicableTests(plan.laterTests, lab, work);
+    plans.push({ ...(earlier === undefined ? plan : hardestFirst(plan, earlier)), laterTests });
   }
   const late = atSetting(locate, ['late'], () => latePolicy(config.late));
   return withTermDays(input, {
@@ -124,11 +127,9 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     notes: [
       ...notesOnUnpacked(input.submissions ?? []),
       ...notes,
-      ...notesOnPlans(plans, labs, read),
+      ...(await notesOnPlans(plans, labs, read, work)),
       ...(needsAllSeeds !== undefined && input.untilDecided === true ? [needsAllSeeds] : []),
-      ...(earlier !== undefined && !namesSeeds(earlier)
-        ? ['The earlier results name no failing seeds, so the seeds run in their usual order.']
-        : []),
+      ...noteOnSeedOrder(earlier),
     ],
     doubts: [...doubts, ...doubtsOnPlans(plans, roster, read)],
     overrides: normalizeOverrideNames(overrides, roster, overrideTargets(plans)),
@@ -137,6 +138,11 @@ export async function makeGrading(input: GradingInput): Promise<Grading> {
     commit: commitRuleOf(config, labs),
     ...(late === undefined ? {} : { late }),
   });
+}
+
+function noteOnSeedOrder(earlier: Results | undefined): Text[] {
+  if (earlier === undefined || namesSeeds(earlier)) return [];
+  return ['The earlier results name no failing seeds, so the seeds run in their usual order.'];
 }
 
 function correctionsIn({ out }: GradingInput): { readonly name: string }[] {

@@ -4,6 +4,7 @@ import { lockstepVersion, testsOf } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import type { GradingConfig } from '../formats/schema.ts';
 import { latePolicy } from '../time/late.ts';
+import { applicableTests, type ClassWork } from './applicable-tests.ts';
 import { doubtsOnDeadlines } from './lists/deadlines.ts';
 import { noteOnMoved } from '../settings/needed-parts.ts';
 import type { LabPlan } from '../settings/plan.ts';
@@ -25,13 +26,19 @@ export function doubtsOnPlans(plans: readonly LabPlan[], roster: Roster, read: R
 }
 
 /** Says which tests and points count, where that may be a surprise. */
-export function notesOnPlans(plans: readonly LabPlan[], labs: readonly LabInfo[], read: ReadConfig): Text[] {
-  return plans.flatMap((plan) => [
+export async function notesOnPlans(
+  plans: readonly LabPlan[],
+  labs: readonly LabInfo[],
+  read: ReadConfig,
+  work: ClassWork,
+): Promise<Text[]> {
+  const notes = await Array.fromAsync(plans, async (plan) => [
     ...noteOnMoved(plan),
     ...noteOnLater(plan, keyOf(plan, read)),
     ...(countsHiddenTests(plan) ? describeLeftOut(plan, keyOf(plan, read)) : []),
-    ...noteOnEditedPoints(plan, labs),
+    ...(await noteOnEditedPoints(plan, labs, work)),
   ]);
+  return notes.flat();
 }
 
 /** Returns the place of a plan's settings. */
@@ -86,11 +93,16 @@ function noteOnLater({ lab, laterTests }: LabPlan, key: string): Text[] {
 }
 
 /** Without an upgrade, only the teacher can have changed a test's points, and may expect that to count. */
-function noteOnEditedPoints({ lab, catalogue }: LabPlan, labs: readonly LabInfo[]): Text[] {
+async function noteOnEditedPoints(
+  { lab, catalogue }: LabPlan,
+  labs: readonly LabInfo[],
+  work: ClassWork,
+): Promise<Text[]> {
   const { version, tests = {} } = catalogue;
   if (version !== lockstepVersion() || lab.course !== undefined) return [];
   const today = labs.flatMap((one) => (one.id === lab.id ? testsOf(one) : []));
-  const edited = today.flatMap(({ id, points }) => ((tests[id] ?? points) === points ? [] : id));
+  const changed = today.flatMap(({ id, points }) => ((tests[id] ?? points) === points ? [] : id));
+  const edited = await applicableTests(changed, lab, work);
   if (edited.length === 0) return [];
   return [
     msg`${lab.title} has changed, but this class keeps the former points of these tests:
