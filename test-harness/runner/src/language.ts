@@ -62,6 +62,8 @@ export interface Language {
   partsOf?(lab: Pick<LabInfo, 'id'>, dialect: Pick<Dialect, 'edition'>): readonly PartInfo[] | undefined;
   /** Returns each result that {@link partsOf} can have, the latest year's first, or only that of one year. */
   suitesOf?(lab: Pick<LabInfo, 'id'>, year?: string): readonly (readonly PartInfo[])[];
+  /** Returns the id of the lab that has the design of the course's lab, if that is another lab. */
+  labWithDesign?(lab: Pick<LabInfo, 'id'>, dialect: Dialect): string | undefined;
   /** Returns the part that a year, by default the latest, has besides the lab's own. */
   extraPartOf?(lab: Pick<LabInfo, 'id'>, year?: string): ExtraPart | undefined;
   /** Returns the reason why one of the lab's own tests doesn't apply, if it doesn't. */

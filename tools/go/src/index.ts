@@ -35,6 +35,7 @@ export const go: Language = {
     return { id: 'go', edition: yearFor(solution, wanted).name, compiler: findToolchain().version };
   },
   partsOf: ({ id }, { edition: year }) => LABS.get(id)?.parts?.(yearNamed(year)),
+  labWithDesign: ({ id }, { edition: year }) => LABS.get(id)?.labWithDesign?.(yearNamed(year)),
   suitesOf({ id }, name) {
     const parts = LABS.get(id)?.parts;
     const year = findYear(name);

@@ -86,7 +86,7 @@ export async function showEnd(
     const whole = loaded.lab.dialect === undefined ? lab : loaded.lab;
     const isFullScore = testsOf(whole).every(({ id }) => only.report.tests.some((one) => one.id === id));
     if (isFullScore && options.impl !== undefined)
-      (await import('./steps/milestones.ts')).showAfterwards(io, lab);
+      await (await import('./steps/milestones.ts')).showAfterwards(io, whole);
     showNext(io, whole, only.report, options);
   }
 }

@@ -27,6 +27,8 @@ export interface GoLab {
   /** A lab has either rules for the TypeScript lab's tests, or its own parts. */
   readonly rules?: Rules;
   readonly parts?: (year: Year) => readonly PartInfo[];
+  /** Returns the id of the lab that has the design of a year's lab, if that is another lab. */
+  readonly labWithDesign?: (year: Year) => string | undefined;
   /** The rules say which years have it. */
   readonly extra?: ExtraPart;
   /** MIT's lab uses none of the files that we replace, such as labrpc and the Persister. */
@@ -34,14 +36,21 @@ export interface GoLab {
 }
 
 /** The labs that accept Go, by id. */
-export const LABS: ReadonlyMap<string, GoLab> = new Map([
+export const LABS: ReadonlyMap<string, GoLab> = new Map<string, GoLab>([
   [
     'mapreduce',
     { find: findMapReduce, isUntestable: isEarlierMapReduce, parts: () => PARTS, isSelfContained: true },
   ],
   ['raft', { find: findRaft, rules: raftRules }],
   ['kv', { find: findStores, rules: kvRules, extra: { part: RSM_PART, before: 'B' } }],
-  ['shardkv', { find: findShards, parts: describeParts }],
+  [
+    'shardkv',
+    {
+      find: findShards,
+      parts: describeParts,
+      labWithDesign: ({ hasVersions }) => (hasVersions ? 'reshard' : undefined),
+    },
+  ],
 ]);
 
 /** Finds one lab's code, or returns a sentence that says why there is none. */

@@ -2,6 +2,7 @@
 import { msg } from '@lockstep/sentences';
 import { ARGUMENT_ANCHOR } from '@lockstep/handouts/course';
 import { WHEN_DONE, type Step } from '@lockstep/handouts/steps';
+import { otherLanguage } from '@lockstep/runs';
 import type { LabInfo } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -28,8 +29,8 @@ function whenDoneBlocks(io: Io, text: string, document: string): string[] {
 }
 
 /** Points to the handout's questions and to the reference's argument. A course has neither. */
-export function showAfterwards(io: Io, lab: LabInfo): void {
-  const handout = findHandout(lab, io.page?.tag);
+export async function showAfterwards(io: Io, lab: LabInfo): Promise<void> {
+  const handout = findHandout(await labWithDesign(lab), io.page?.tag);
   if (handout === undefined) return;
   const link = new RegExp(`[\\w./-]+(?=#${ARGUMENT_ANCHOR})`).exec(readFileSync(handout, 'utf8'))?.[0];
   const questions = placeOf(handout, /^## (Questions|问题)/);
@@ -42,6 +43,12 @@ export function showAfterwards(io: Io, lab: LabInfo): void {
       ),
     );
   if (argument) io.out(localize(io, msg`Then read why our solution is correct: ${argument}`));
+}
+
+/** In another language, a lab may have the design of one of the labs beside it. */
+async function labWithDesign(lab: LabInfo): Promise<Pick<LabInfo, 'id' | 'folder'>> {
+  const id = lab.dialect && (await otherLanguage()).labWithDesign?.(lab, lab.dialect);
+  return id === undefined ? lab : { id, folder: join(dirname(lab.folder), id) };
 }
 
 function placeOf(path: string, heading: RegExp): string | undefined {

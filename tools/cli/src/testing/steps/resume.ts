@@ -37,7 +37,7 @@ export async function resume(io: Io, trying: StepContext): Promise<Move | undefi
   const step = nextWithTests(suite, steps);
   if (step === undefined) {
     io.out(localize(io, 'Every step is done, so this watch tests the whole lab.'));
-    showAfterwards(io, lab);
+    await showAfterwards(io, lab);
     const { advance: _, ...whole } = options;
     return { options: whole, action: 'test' };
   }
