@@ -1,3 +1,5 @@
+import { msg, type Text } from '@lockstep/sentences';
+
 const FIELDS = ['client', 'key', 'op', 'arg', 'out', 'call', 'ret'] as const;
 const KNOWN: ReadonlySet<string> = new Set(FIELDS);
 
@@ -26,7 +28,7 @@ export class UnknownFields {
   }
 
   /** If this line has an unknown field that isn't safe to skip, returns the reason. */
-  complaintOf(record: Line, line: number): string | undefined {
+  complaintOf(record: Line, line: number): Text | undefined {
     if (record['ret'] !== undefined) this.#hasReturned = true;
     for (const name in record) {
       if (KNOWN.has(name)) continue;
@@ -34,7 +36,7 @@ export class UnknownFields {
       if (meant !== undefined) return unknown(name, meant);
       const value = record[name];
       if (saysTrouble(name, value) && !isAccountedFor(record))
-        return `${JSON.stringify(name)} indicates a failure: ${FAILED_OPERATION_HINT}`;
+        return msg`${JSON.stringify(name)} indicates a failure: ${FAILED_OPERATION_HINT}`;
       if (typeof value === 'number') this.#perhapsReturn ??= { line, name };
       if (this.#skipped.size < MAX_SKIPPED) this.#skipped.add(name);
     }
@@ -42,10 +44,10 @@ export class UnknownFields {
   }
 
   /** If no operation has a `ret`, the file may use another name for it. */
-  complaintAtEnd(): { readonly line: number; readonly reason: string } | undefined {
+  complaintAtEnd(): { readonly line: number; readonly reason: Text } | undefined {
     if (this.#hasReturned || this.#perhapsReturn === undefined) return undefined;
     const { line, name } = this.#perhapsReturn;
-    return { line, reason: `${unknown(name, 'ret')}, which no line has` };
+    return { line, reason: msg`${unknown(name, 'ret')}, which no line has` };
   }
 }
 
@@ -58,8 +60,8 @@ export function looksLikeError(out: unknown): boolean {
   return typeof out === 'string' && TROUBLE.test(out);
 }
 
-function unknown(name: string, meant: string): string {
-  return `unknown field ${JSON.stringify(name)}, perhaps a misspelled \`${meant}\``;
+function unknown(name: string, meant: string): Text {
+  return msg`unknown field ${JSON.stringify(name)}, perhaps a misspelled \`${meant}\``;
 }
 
 /** True if one name is a prefix or an anagram of the other. */

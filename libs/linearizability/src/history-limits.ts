@@ -1,3 +1,5 @@
+import { msg, type Text } from '@lockstep/sentences';
+
 /** The limits on a history's file. They keep reading within Node's default memory and stack. */
 export const HISTORY_LIMITS = {
   /** The length of the whole file. */
@@ -10,7 +12,7 @@ export const HISTORY_LIMITS = {
   depth: 100,
 } as const;
 
-/** Words a refusal, as in `pastLimit('the file has', 5, 'lines')`. */
-export function limitMessage(subject: string, limit: number, unit: string): string {
-  return `${subject} more than ${limit} ${unit}, the limit for a history`;
+/** Words a refusal. `excess` says what the file has too much of. */
+export function limitMessage(excess: Text): Text {
+  return msg`${excess}, the limit for a history`;
 }

@@ -41,7 +41,7 @@ export type {
 } from './model.ts';
 export { formatNamed, formats, modelNames } from './models/index.ts';
 export type { SomeFormat } from './models/index.ts';
-export type { Decoded, Format, RecordedOperation, Scalar } from './models/format.ts';
+export type { Decoded, Format, Notation, RecordedOperation, Scalar } from './models/format.ts';
 export { counter } from './models/counter.ts';
 export { kv } from './models/kv.ts';
 export { lease, mutex } from './models/locks.ts';

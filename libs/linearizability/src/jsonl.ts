@@ -1,9 +1,11 @@
+import { isText, msg, type Text } from '@lockstep/sentences';
 import { ArrayItems, type Item } from './array-items.ts';
 import { digitsOf, parseExactly, Times } from './exact-json.ts';
 import { FAILED_OPERATION_HINT, looksLikeError, UnknownFields, type Line } from './fields.ts';
 import { HISTORY_LIMITS, limitMessage } from './history-limits.ts';
 import { timestampProblem } from './history.ts';
 import type { Operation } from './model.ts';
+import type { Notation } from './models/format.ts';
 import type { SomeFormat } from './models/index.ts';
 
 /** A line of a history file is invalid. The message gives the line and the reason. */
@@ -11,14 +13,16 @@ export class MalformedLine extends Error {
   override readonly name = 'MalformedLine';
   /** Counted from 1. */
   readonly line: number;
-  readonly reason: string;
+  readonly reason: Text;
 
-  constructor(line: number, reason: string) {
-    super(`Line ${line}: ${reason}.`);
+  constructor(line: number, reason: Text) {
+    super(`Line ${line}: ${String(reason)}.`);
     this.line = line;
     this.reason = reason;
   }
 }
+
+const NOTATION: Notation = { arg: 'arg', out: 'out', pair: (type) => `{"from": ${type}, "to": ${type}}` };
 
 /** Common mistakes in JSON. The patterns match the line without its strings. */
 const COMMON_MISTAKES: readonly (readonly [RegExp, string])[] = [
@@ -38,10 +42,10 @@ const COMMON_MISTAKES: readonly (readonly [RegExp, string])[] = [
 /** How many characters of a line are searched for these mistakes. */
 const MAX_SCANNED = 4000;
 
-function notJson(line: string): string {
+function notJson(line: string): Text {
   const plain = line.slice(0, MAX_SCANNED).replace(/"(?:[^"\\]|\\.)*"/g, '""');
   const why = COMMON_MISTAKES.find(([look]) => look.test(plain))?.[1];
-  return why === undefined ? 'not a JSON object' : `not a JSON object: ${why}`;
+  return why === undefined ? 'not a JSON object' : msg`not a JSON object: ${why}`;
 }
 
 /** Python and Go print an infinite time as a bare word, which JSON doesn't have. */
@@ -77,21 +81,22 @@ function withoutInfinity(record: Line): Line {
 }
 
 /** Returns the value, but rejects numbers that would be rounded, since they might then compare equal. */
-function plainValue(value: unknown, complain: (reason: string) => Error, depth = 0): unknown {
+function plainValue(value: unknown, complain: (reason: Text) => Error, depth = 0): unknown {
   const digits = digitsOf(value);
   if (digits?.includes('.') === true) return Number(digits);
   if (digits !== undefined) throw complain(tooLarge(digits));
   if (typeof value === 'number' && Number.isInteger(value) && !Number.isSafeInteger(value))
     throw complain(tooLarge(String(value)));
   if (typeof value !== 'object' || value === null) return value;
-  if (depth === HISTORY_LIMITS.depth) throw complain(limitMessage('a value is nested', depth, 'levels deep'));
+  if (depth === HISTORY_LIMITS.depth)
+    throw complain(limitMessage(msg`a value is nested more than ${depth} levels deep`));
   const items = value as Record<string, unknown>;
   for (const [name, item] of Object.entries(items)) items[name] = plainValue(item, complain, depth + 1);
   return items;
 }
 
-function tooLarge(digits: string): string {
-  return `${shownDigits(digits)} is too large to be represented exactly: write it as a string`;
+function tooLarge(digits: string): Text {
+  return msg`${shownDigits(digits)} is too large to be represented exactly: write it as a string`;
 }
 
 function shownDigits(digits: string): string {
@@ -102,7 +107,7 @@ function checkLength({ text, line }: Item): void {
   if (text.length > HISTORY_LIMITS.operationCharacters)
     throw new MalformedLine(
       line,
-      limitMessage('an operation has', HISTORY_LIMITS.operationCharacters, 'characters'),
+      limitMessage(msg`an operation has more than ${HISTORY_LIMITS.operationCharacters} characters`),
     );
 }
 
@@ -147,7 +152,7 @@ export class HistoryReader {
     if (this.#characters > HISTORY_LIMITS.characters)
       throw new MalformedLine(
         open.line,
-        limitMessage('the file has', HISTORY_LIMITS.characters, 'characters'),
+        limitMessage(msg`the file has more than ${HISTORY_LIMITS.characters} characters`),
       );
   }
 
@@ -214,7 +219,9 @@ export class HistoryReader {
     checkLength({ text, line: this.#line });
     if (line.trim() === '') return;
     if (this.#operations.length + this.#failed.length === HISTORY_LIMITS.operations)
-      throw this.#complaint(limitMessage('the file has', HISTORY_LIMITS.operations, 'operations'));
+      throw this.#complaint(
+        limitMessage(msg`the file has more than ${HISTORY_LIMITS.operations} operations`),
+      );
     let value: unknown;
     try {
       value = parseLine(line);
@@ -248,12 +255,14 @@ export class HistoryReader {
       arg,
       out,
       returned,
+      notation: NOTATION,
     });
-    if (typeof decoded === 'string') throw this.#complaint(decoded);
+    if (isText(decoded)) throw this.#complaint(decoded);
     // If an operation normally has no result, `false` means that it failed.
     if (returned && decoded.output === undefined) {
       if (out === false) return undefined;
-      if (looksLikeError(out)) throw this.#complaint(`\`out\` indicates a failure: ${FAILED_OPERATION_HINT}`);
+      if (looksLikeError(out))
+        throw this.#complaint(msg`\`out\` indicates a failure: ${FAILED_OPERATION_HINT}`);
     }
     return {
       client: digitsOf(client) ?? client,
@@ -270,7 +279,7 @@ export class HistoryReader {
     if (digits === undefined) return time;
     const advice = name === 'ret' ? '. If the operation never returned, write null or leave `ret` out' : '';
     throw this.#complaint(
-      `\`${name}\` ${shownDigits(digits)} is too far from the first line's \`call\` to be represented exactly${advice}`,
+      msg`\`${name}\` ${shownDigits(digits)} is too far from the first line's \`call\` to be represented exactly${advice}`,
     );
   }
 
@@ -282,7 +291,7 @@ export class HistoryReader {
     return this.#shared.getOrInsert(text, text);
   }
 
-  #complaint(reason: string): MalformedLine {
+  #complaint(reason: Text): MalformedLine {
     return new MalformedLine(this.#line, reason);
   }
 }

@@ -1,10 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { textOfError } from '@lockstep/sentences';
 import * as fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
 import { checkHistory, type CheckOptions } from '../src/histories/check.ts';
 import { entriesOf } from '../src/histories/jepsen/entries.ts';
+import { translate } from '../src/language/translate.ts';
 import { createColors } from '../src/terminal/colors.ts';
 import { processIo } from '../src/terminal/io.ts';
 
@@ -123,6 +125,15 @@ describe('a Jepsen history', () => {
     ['0\t:invoke\t:write\t1\n', "this is Jepsen's log; check the history.edn"],
   ])('is refused with the place and the reason (%#)', async (text, reason) => {
     await expect(checked(text)).rejects.toThrow(reason);
+  });
+
+  test.each([
+    [edn(...did('cas', '1')), 'cas 的 `value` 必须是 [from to]，两项的类型都是 scalar'],
+    ['{"client": 1, "op": "cas", "call": 1}', 'cas 的 `arg` 必须是 {"from": string, "to": string}'],
+    ['{"client": 1, "op": "get", "call": 2, "ret": 1}', '`ret` 早于 `call`'],
+  ])("is refused in Chinese, in the terms of the file's format (%#)", async (text, reason) => {
+    const refusal = await checked(text).then(() => '', textOfError);
+    expect(translate(refusal, 'zh-CN')).toContain(reason);
   });
 
   test.each([

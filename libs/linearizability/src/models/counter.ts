@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { decideCounter } from '../fast/counter.ts';
 import type { TextModel } from '../model.ts';
 import { keyArgument } from '../shown-key.ts';
@@ -31,13 +32,14 @@ export const counter: TextModel<Sum, CounterInput, number> = {
   },
 };
 
-function decode({ key, op, arg, out, returned }: RecordedOperation): Decoded<CounterInput, number> {
+function decode({ key, op, arg, out, returned, notation }: RecordedOperation): Decoded<CounterInput, number> {
   switch (op) {
     case 'add':
-      if (!Number.isSafeInteger(arg)) return '`arg` of an add must be an integer';
+      if (!Number.isSafeInteger(arg)) return msg`\`${notation.arg}\` of an add must be an integer`;
       return { input: { op, key, by: Number(arg) }, output: undefined };
     case 'read':
-      if (returned && !Number.isSafeInteger(out)) return '`out` of a read must be an integer';
+      if (returned && !Number.isSafeInteger(out))
+        return msg`\`${notation.out}\` of a read must be an integer`;
       return { input: { op, key }, output: returned ? Number(out) : undefined };
     default:
       return unknownOperation(op, ['add', 'read']);

@@ -1,3 +1,4 @@
+import { msg, type Text } from '@lockstep/sentences';
 import type { Model } from '../model.ts';
 
 /** An operation from a history file, without its client and times. */
@@ -9,10 +10,21 @@ export interface RecordedOperation {
   /** `undefined` when absent. */
   readonly out: unknown;
   readonly returned: boolean;
+  readonly notation: Notation;
+}
+
+/** How a kind of file writes an operation, so that a complaint can use the file's own terms. */
+export interface Notation {
+  /** The name of the field that has the argument. */
+  readonly arg: string;
+  /** The name of the field that has the result. */
+  readonly out: string;
+  /** Describes the argument of a cas. */
+  readonly pair: (type: 'string' | 'scalar') => Text;
 }
 
 /** An operation in the model's terms, or the reason why it is invalid. */
-export type Decoded<Input, Output> = { readonly input: Input; readonly output: Output | undefined } | string;
+export type Decoded<Input, Output> = { readonly input: Input; readonly output: Output | undefined } | Text;
 
 /** A model and the file format of its operations. */
 export interface Format<State, Input, Output> {
@@ -29,8 +41,8 @@ export function isScalar(value: unknown): value is Scalar {
 }
 
 /** The error message for an operation that the model doesn't have. */
-export function unknownOperation(op: string, known: readonly string[]): string {
-  return `unknown operation ${JSON.stringify(op)}: expected ${known.join(', ')}`;
+export function unknownOperation(op: string, known: readonly string[]): Text {
+  return msg`unknown operation ${JSON.stringify(op)}: expected ${known.join(', ')}`;
 }
 
 /** True if a value is an object with exactly these properties. */

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { decideKv } from '../fast/kv.ts';
 import type { TextModel, Operation } from '../model.ts';
 import { keyArgument } from '../shown-key.ts';
@@ -83,20 +84,21 @@ export const kv: TextModel<string, KvInput, KvOutput> = {
   describe,
 };
 
-function decode({ key, op, arg, out, returned }: RecordedOperation): Decoded<KvInput, KvOutput> {
+function decode({ key, op, arg, out, returned, notation }: RecordedOperation): Decoded<KvInput, KvOutput> {
   switch (op) {
     case 'get':
       if (returned && typeof out !== 'string')
-        return '`out` of a get must be a string ("" for a missing key)';
+        return msg`\`${notation.out}\` of a get must be a string ("" for a missing key)`;
       return { input: { op, key }, output: returned ? String(out) : undefined };
     case 'put':
     case 'append':
-      if (typeof arg !== 'string') return `\`arg\` of ${op} must be a string`;
+      if (typeof arg !== 'string') return msg`\`${notation.arg}\` of ${op} must be a string`;
       return { input: { op, key, value: arg }, output: undefined };
     case 'cas':
       if (!hasShape(arg, ['from', 'to']) || typeof arg.from !== 'string' || typeof arg.to !== 'string')
-        return '`arg` of a cas must be {"from": string, "to": string}';
-      if (returned && typeof out !== 'boolean') return '`out` of a cas must be true or false';
+        return msg`\`${notation.arg}\` of a cas must be ${notation.pair('string')}`;
+      if (returned && typeof out !== 'boolean')
+        return msg`\`${notation.out}\` of a cas must be true or false`;
       return {
         input: { op, key, from: arg.from, to: arg.to },
         output: returned ? out === true : undefined,

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import type { TextModel } from '../model.ts';
 import { keyArgument } from '../shown-key.ts';
 import { leaseConflict, mutexConflict } from './conflicts.ts';
@@ -30,10 +31,11 @@ export const mutex: TextModel<boolean, MutexInput, boolean> = {
 /** The file format for {@link mutex}. */
 export const mutexFormat: Format<boolean, MutexInput, boolean> = {
   model: mutex,
-  decode({ key, op, out, returned }): Decoded<MutexInput, boolean> {
+  decode({ key, op, out, returned, notation }): Decoded<MutexInput, boolean> {
     if (op === 'lock' || op === 'unlock') return { input: { op, key }, output: undefined };
     if (op !== 'trylock') return unknownOperation(op, ['lock', 'trylock', 'unlock']);
-    if (returned && typeof out !== 'boolean') return '`out` of a trylock must be true or false';
+    if (returned && typeof out !== 'boolean')
+      return msg`\`${notation.out}\` of a trylock must be true or false`;
     return { input: { op, key }, output: returned ? out === true : undefined };
   },
 };
@@ -81,18 +83,26 @@ export const lease: TextModel<Lease, LeaseInput, LeaseOutput> = {
   },
 };
 
-function decodeLease({ key, op, arg, out, returned }: RecordedOperation): Decoded<LeaseInput, LeaseOutput> {
+function decodeLease({
+  key,
+  op,
+  arg,
+  out,
+  returned,
+  notation,
+}: RecordedOperation): Decoded<LeaseInput, LeaseOutput> {
   switch (op) {
     case 'acquire':
       if (!returned) return { input: { op, key }, output: undefined };
       if (out === undefined || out === null) return { input: { op, key }, output: { token: null } };
       return typeof out === 'number'
         ? { input: { op, key }, output: { token: out } }
-        : '`out` of an acquire must be a token, a number, or null when it was refused';
+        : msg`\`${notation.out}\` of an acquire must be a token, a number, or null when it was refused`;
     case 'renew':
     case 'release':
-      if (typeof arg !== 'number') return `\`arg\` of ${op} must be the token`;
-      if (returned && typeof out !== 'boolean') return `\`out\` of ${op} must be true or false`;
+      if (typeof arg !== 'number') return msg`\`${notation.arg}\` of ${op} must be the token`;
+      if (returned && typeof out !== 'boolean')
+        return msg`\`${notation.out}\` of ${op} must be true or false`;
       return { input: { op, key, token: arg }, output: returned ? out === true : undefined };
     default:
       return unknownOperation(op, ['acquire', 'renew', 'release']);

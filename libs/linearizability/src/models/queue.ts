@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { decideQueue } from '../fast/queue.ts';
 import type { TextModel } from '../model.ts';
 import { keyArgument } from '../shown-key.ts';
@@ -43,17 +44,25 @@ export const queue: TextModel<readonly Scalar[], QueueInput, QueueOutput> = {
   },
 };
 
-function decode({ key, op, arg, out, returned }: RecordedOperation): Decoded<QueueInput, QueueOutput> {
+function decode({
+  key,
+  op,
+  arg,
+  out,
+  returned,
+  notation,
+}: RecordedOperation): Decoded<QueueInput, QueueOutput> {
   switch (op) {
     case 'enqueue':
-      if (!isScalar(arg) || arg === null) return '`arg` of an enqueue must be a string, number or boolean';
+      if (!isScalar(arg) || arg === null)
+        return msg`\`${notation.arg}\` of an enqueue must be a string, number or boolean`;
       return { input: { op, key, value: arg }, output: undefined };
     case 'dequeue':
       if (!returned) return { input: { op, key }, output: undefined };
       if (out === undefined || out === null) return { input: { op, key }, output: 'empty' };
       return isScalar(out)
         ? { input: { op, key }, output: { value: out } }
-        : '`out` of a dequeue must be a string, number or boolean, or null for an empty queue';
+        : msg`\`${notation.out}\` of a dequeue must be a string, number or boolean, or null for an empty queue`;
     default:
       return unknownOperation(op, ['enqueue', 'dequeue']);
   }

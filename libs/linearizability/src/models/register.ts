@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { decideRegister } from '../fast/register.ts';
 import type { TextModel } from '../model.ts';
 import { keyArgument } from '../shown-key.ts';
@@ -81,31 +82,38 @@ export function startingAt(model: typeof register, initial: Scalar): typeof regi
   };
 }
 
-function decode({ key, op, arg, out, returned }: RecordedOperation): Decoded<RegisterInput, RegisterOutput> {
+function decode({
+  key,
+  op,
+  arg,
+  out,
+  returned,
+  notation,
+}: RecordedOperation): Decoded<RegisterInput, RegisterOutput> {
   switch (op) {
     case 'read':
       if (!returned) return { input: { op, key }, output: undefined };
       return isScalar(out)
         ? { input: { op, key }, output: { value: out } }
-        : '`out` of a read must be a scalar';
+        : msg`\`${notation.out}\` of a read must be a scalar`;
     case 'write':
       return isScalar(arg)
         ? { input: { op, key, value: arg }, output: undefined }
-        : '`arg` of a write must be a scalar';
+        : msg`\`${notation.arg}\` of a write must be a scalar`;
     default:
       return unknownOperation(op, ['read', 'write']);
   }
 }
 
 function decodeWithCas(record: RecordedOperation): Decoded<RegisterInput, RegisterOutput> {
-  const { key, op, arg, out, returned } = record;
+  const { key, op, arg, out, returned, notation } = record;
   if (op !== 'cas') {
     const decoded = decode(record);
     return op === 'read' || op === 'write' ? decoded : unknownOperation(op, ['read', 'write', 'cas']);
   }
   if (!hasShape(arg, ['from', 'to']) || !isScalar(arg.from) || !isScalar(arg.to))
-    return '`arg` of a cas must be {"from": scalar, "to": scalar}';
-  if (returned && typeof out !== 'boolean') return '`out` of a cas must be true or false';
+    return msg`\`${notation.arg}\` of a cas must be ${notation.pair('scalar')}`;
+  if (returned && typeof out !== 'boolean') return msg`\`${notation.out}\` of a cas must be true or false`;
   return { input: { op, key, from: arg.from, to: arg.to }, output: returned ? out === true : undefined };
 }
 

@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { decideSet } from '../fast/set.ts';
 import type { TextModel } from '../model.ts';
 import { keyArgument } from '../shown-key.ts';
@@ -32,12 +33,12 @@ export const set: TextModel<boolean, SetInput, boolean> = {
     }`,
 };
 
-function decode({ key, op, arg, out, returned }: RecordedOperation): Decoded<SetInput, boolean> {
+function decode({ key, op, arg, out, returned, notation }: RecordedOperation): Decoded<SetInput, boolean> {
   if (op !== 'add' && op !== 'remove' && op !== 'contains')
     return unknownOperation(op, ['add', 'remove', 'contains']);
-  if (!isScalar(arg)) return `\`arg\` of ${op} must be a scalar`;
+  if (!isScalar(arg)) return msg`\`${notation.arg}\` of ${op} must be a scalar`;
   if (op === 'contains' && returned && typeof out !== 'boolean')
-    return '`out` of contains must be true or false';
+    return msg`\`${notation.out}\` of contains must be true or false`;
   return {
     input: { op, key, element: arg },
     output: op === 'contains' && returned ? out === true : undefined,

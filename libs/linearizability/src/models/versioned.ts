@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { decideVersioned } from '../fast/versions.ts';
 import type { Model } from '../model.ts';
 import { keyArgument } from '../shown-key.ts';
@@ -57,16 +58,19 @@ function decode({
   arg,
   out,
   returned,
+  notation,
 }: RecordedOperation): Decoded<VersionedInput, VersionedOutput> {
   switch (op) {
     case 'get':
       if (!returned) return { input: { op, key }, output: undefined };
       return isVersioned(out)
         ? { input: { op, key }, output: out }
-        : '`out` of a get must be {"value": string, "version": number}';
+        : msg`\`${notation.out}\` of a get must be {"value": string, "version": number}`;
     case 'put':
-      if (!isVersioned(arg)) return '`arg` of a put must be {"value": string, "version": number}';
-      if (returned && typeof out !== 'boolean') return '`out` of a put must be true or false';
+      if (!isVersioned(arg))
+        return msg`\`${notation.arg}\` of a put must be {"value": string, "version": number}`;
+      if (returned && typeof out !== 'boolean')
+        return msg`\`${notation.out}\` of a put must be true or false`;
       return { input: { op, key, ...arg }, output: returned ? out === true : undefined };
     default:
       return unknownOperation(op, ['get', 'put']);

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { mapText, msg } from '@lockstep/sentences';
 import {
   formatNamed,
   HistoryReader,
@@ -56,9 +56,9 @@ export async function readHistory(file: string, { model, encoding }: ReadOptions
   } catch (error) {
     if (error instanceof UnreadableText) throw new UsageError(error.describe(file, '--encoding'));
     if (error instanceof MalformedLine)
-      throw new UsageError(msg`${file}, line ${error.line}: ${shortened(error.reason)}.`);
+      throw new UsageError(msg`${file}, line ${error.line}: ${mapText(error.reason, shortened)}.`);
     if (error instanceof UnusableEntry)
-      throw new UsageError(msg`${file}, ${error.place}: ${shortened(error.message)}.`);
+      throw new UsageError(msg`${file}, ${error.place}: ${mapText(error.text, shortened)}.`);
     if (error instanceof Error && 'code' in error)
       throw new UsageError(msg`${file} cannot be read: ${error.message}.`);
     throw error;

@@ -1,4 +1,4 @@
-import type { Text } from '@lockstep/sentences';
+import { msg, type Text } from '@lockstep/sentences';
 import { UnusableEntry, type Entry } from './entries.ts';
 
 /** An invocation together with its completion. */
@@ -36,13 +36,13 @@ export function callsOf(entries: readonly Entry[]): Call[] {
       if (begun !== undefined)
         throw new UnusableEntry(
           place,
-          `process ${process} is still running its operation of ${String(begun.place)}`,
+          msg`process ${process} is still running its operation of ${begun.place}`,
         );
       running.set(process, position);
       calls.push(invoked(entry, process, index));
     } else if (type === 'ok' || type === 'fail') {
       if (begun?.f !== nameOf(fields.get('f')))
-        throw new UnusableEntry(place, `process ${process} completes an operation that it hasn't invoked`);
+        throw new UnusableEntry(place, msg`process ${process} completes an operation that it hasn't invoked`);
       const result = type === 'ok' ? { place, got: fields.get('value'), ret: index } : {};
       calls[position] = { ...begun, ...result, outcome: type };
     } else if (type !== 'info') throw new UnusableEntry(place, '`type` must be invoke, ok, fail or info');

@@ -1,5 +1,5 @@
 import { HISTORY_LIMITS, limitMessage } from '@lockstep/linearizability';
-import { msg, type Text } from '@lockstep/sentences';
+import { MessageError, msg, type Text } from '@lockstep/sentences';
 import { shapeOfJson } from '@lockstep/test-harness/text';
 // The package's index has only the parser for whole strings, which reports neither lines nor unclosed brackets.
 import { EDNListParser } from 'edn-data/dist/parse.js';
@@ -22,11 +22,11 @@ export interface Entry {
 }
 
 /** Something in a Jepsen history that we can't read or judge. */
-export class UnusableEntry extends Error {
+export class UnusableEntry extends MessageError {
   override readonly name = 'UnusableEntry';
   readonly place: Text;
 
-  constructor(place: Text, reason: string) {
+  constructor(place: Text, reason: Text) {
     super(reason);
     this.place = place;
   }
@@ -51,7 +51,7 @@ export function entriesOf(text: string, syntax: Syntax): Entry[] {
   if (lines.length > JEPSEN_LIMITS.lines)
     throw new UnusableEntry(
       msg`line ${lines.length}`,
-      limitMessage('the file has', JEPSEN_LIMITS.lines, 'lines'),
+      limitMessage(msg`the file has more than ${JEPSEN_LIMITS.lines} lines`),
     );
   if (syntax === 'edn') return ednEntries(withoutBrackets(lines));
   const isArray =
@@ -73,7 +73,7 @@ function arrayEntries(text: string): Entry[] {
   return items.map((item, i) => entryOf(item, msg`entry ${i + 1}`));
 }
 
-const TOO_DEEP = limitMessage('a value is nested', HISTORY_LIMITS.depth, 'levels deep');
+const TOO_DEEP = limitMessage(msg`a value is nested more than ${HISTORY_LIMITS.depth} levels deep`);
 
 /** @param around how many brackets are open where an entry's value begins. */
 function parseJson(text: string, place: Text, around: number): unknown {
@@ -81,7 +81,7 @@ function parseJson(text: string, place: Text, around: number): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw new UnusableEntry(place, `not valid JSON (${(error as Error).message})`);
+    throw new UnusableEntry(place, msg`not valid JSON (${(error as Error).message})`);
   }
 }
 
@@ -106,7 +106,7 @@ function closingIn(line: string): number | undefined {
 }
 
 /** The EDN parser has met a limit. It doesn't know the line. */
-class EdnLimit extends Error {}
+class EdnLimit extends MessageError {}
 
 /** Also reads the numbers that Clojure adds to EDN, and enforces our limits. */
 class ClojureParser extends EDNListParser {
@@ -126,7 +126,7 @@ class ClojureParser extends EDNListParser {
     // The entry's map is open too.
     if (this.stack.length > HISTORY_LIMITS.depth + 1) throw new EdnLimit(TOO_DEEP);
     if (this.state.length > JEPSEN_LIMITS.wordCharacters)
-      throw new EdnLimit(limitMessage('a word has', JEPSEN_LIMITS.wordCharacters, 'characters'));
+      throw new EdnLimit(limitMessage(msg`a word has more than ${JEPSEN_LIMITS.wordCharacters} characters`));
   }
 
   override match(): void {
@@ -164,7 +164,7 @@ function ednEntries(lines: readonly string[]): Entry[] {
     try {
       return parser.next(text) as unknown[];
     } catch (error) {
-      throw new UnusableEntry(place, error instanceof EdnLimit ? error.message : 'not valid EDN');
+      throw new UnusableEntry(place, error instanceof EdnLimit ? error.text : 'not valid EDN');
     }
   };
   const entries: Entry[] = [];

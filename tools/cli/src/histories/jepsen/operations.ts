@@ -1,5 +1,5 @@
-import type { Operation, SomeFormat } from '@lockstep/linearizability';
-import type { Text } from '@lockstep/sentences';
+import type { Notation, Operation, SomeFormat } from '@lockstep/linearizability';
+import { isText, msg, type Text } from '@lockstep/sentences';
 import type { Call } from './calls.ts';
 import { UnusableEntry } from './entries.ts';
 
@@ -16,9 +16,10 @@ const MODELS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 /** The operations whose value is a result. For the others, it's an argument. */
 const READS: ReadonlySet<string> = new Set(['read', 'get', 'dequeue']);
 
-const SUPPORTED =
-  'Lockstep judges registers (read, write, cas), key/value stores (get, put, append, cas), ' +
-  'mutexes (acquire, release), queues (enqueue, dequeue) and counters (add, read)';
+const SUPPORTED = msg`Lockstep judges registers (read, write, cas), key/value stores (get, put, append, cas),
+  mutexes (acquire, release), queues (enqueue, dequeue) and counters (add, read)`;
+
+const NOTATION: Notation = { arg: 'value', out: 'value', pair: (type) => msg`[from to], each a ${type}` };
 
 function unknownTo(model: string, calls: readonly Call[]): Call | undefined {
   return calls.find(({ f }) => !Object.hasOwn(MODELS[model] ?? {}, f));
@@ -33,7 +34,7 @@ export function modelFor(calls: readonly Call[]): string {
   const names = [...new Set(calls.map(({ f }) => f))].slice(0, 10).join(', ');
   throw new UnusableEntry(
     (strange ?? calls[0])?.place ?? '',
-    `no model has the operations of this Jepsen history (${names}). ${SUPPORTED}`,
+    msg`no model has the operations of this Jepsen history (${names}). ${SUPPORTED}`,
   );
 }
 
@@ -42,8 +43,8 @@ export function operationsOf(calls: readonly Call[], format: SomeFormat): Operat
   const model = format.model.name;
   const unknown = unknownTo(model, calls);
   if (unknown !== undefined) {
-    const advice = `use --model ${modelFor(calls)} for this Jepsen history`;
-    throw new UnusableEntry(unknown.place, `the model ${model} can't judge \`${unknown.f}\`; ${advice}`);
+    const advice = msg`use --model ${modelFor(calls)} for this Jepsen history`;
+    throw new UnusableEntry(unknown.place, msg`the model ${model} can't judge \`${unknown.f}\`; ${advice}`);
   }
   const keyed = withKeys(calls);
   const hasNamedKeys = keyed.every(({ key }) => key === undefined || typeof key === 'string');
@@ -57,9 +58,15 @@ export function operationsOf(calls: readonly Call[], format: SomeFormat): Operat
       // A cas that found another value has failed, so it isn't among the calls.
       out: f === 'cas' ? true : plain,
       returned: ret !== undefined,
+      notation: NOTATION,
     });
-    if (typeof decoded === 'string') throw new UnusableEntry(place, inJepsensTerms(decoded, f, plain));
-    return { client: process, call: call.call, ret, ...decoded };
+    if (!isText(decoded)) return { client: process, call: call.call, ret, ...decoded };
+    if (f === 'read' && (Array.isArray(plain) || plain instanceof Set))
+      throw new UnusableEntry(
+        place,
+        msg`a read returns a whole collection, which no model can judge. ${SUPPORTED}`,
+      );
+    throw new UnusableEntry(place, decoded);
   });
 }
 
@@ -101,12 +108,4 @@ function textOf(key: unknown, place: Text): string {
     if (typeof item === 'bigint') return String(item);
     return item instanceof Map || item instanceof Set ? [...item] : item;
   });
-}
-
-function inJepsensTerms(complaint: string, f: string, value: unknown): string {
-  if (f === 'read' && (Array.isArray(value) || value instanceof Set))
-    return `a read returns a whole collection, which no model can judge. ${SUPPORTED}`;
-  return complaint
-    .replace(/`(?:arg|out)`/, '`value`')
-    .replace(/\{"from": (\w+), "to": \w+\}/, '[from to], each a $1');
 }

@@ -30,6 +30,7 @@ import { GO_SHARDS } from './go-shards.ts';
 import grading from './grading.json';
 import help from './help.json';
 import { HISTORY } from './history.ts';
+import historyFiles from './history-files.json';
 import holds from './holds.json';
 import { KV } from './kv.ts';
 import { KV_EXPLAIN } from './kv-explain.ts';
@@ -139,6 +140,7 @@ export const CHINESE: Translations = {
       ...report,
       ...grading,
       ...complaints,
+      ...historyFiles,
       ...exported,
       ...holds,
       ...sentences,
