@@ -39,6 +39,8 @@ export class Audit {
   readonly mistakes = new Map<unknown, string>();
   /** The scopes that some node has served. */
   readonly served = new Set<string>();
+  /** Each node and method that was called while the node had no service in that scope. */
+  readonly calledUnserved = new Set<string>();
   /** For each node and scope: an error whose stack has the latest call of `serve`. */
   readonly serviceOrigins = new Map<string, Error>();
   /** For each node and method: whether the first call found a handler. */

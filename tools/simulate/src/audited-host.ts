@@ -171,6 +171,8 @@ export function contentAuditor(audit: Audit): NonNullable<RunOptions['contentLis
       checkBytes(audit, prefixOf(scope) + method, result, originOf(node, scope)),
     resultRefused: (node, { scope, method }, error) =>
       audit.threw(error, prefixOf(scope) + method, node, originOf(node, scope)),
+    nothingServes: (node, { scope, method }) =>
+      audit.calledUnserved.add(`${node} ${prefixOf(scope)}${method}`),
   };
 }
 
@@ -192,7 +194,7 @@ function auditedPeer(
     if (code === 'invalid-argument') audit.report(problem);
     else if (code === 'unknown-method') audit.suspectCall(problem);
     // That's normal while a node starts.
-    else if (code === 'unavailable' && message.endsWith('does not serve yet'))
+    else if (code === 'unavailable' && audit.calledUnserved.has(`${id} ${method}`))
       audit.suspectCall(
         {
           name: `no answer to ${method}`,

@@ -226,10 +226,12 @@ export interface MethodInScope {
   readonly method: string;
 }
 
-/** Listens for remarkable contents of messages. It gets the sender's original values. */
+/** Listens for remarkable messages. It gets the sender's original values. */
 export interface ContentListener {
   requestHasBytes(call: MethodInScope, argument: unknown): void;
   replyHasBytes(sender: NodeId, call: MethodInScope, result: unknown): void;
   /** The caller gets an error instead of this result. */
   resultRefused(sender: NodeId, call: MethodInScope, error: unknown): void;
+  /** A request has reached a node that has no service in its scope. */
+  nothingServes(receiver: NodeId, call: MethodInScope): void;
 }

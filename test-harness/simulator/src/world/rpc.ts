@@ -177,6 +177,7 @@ class Request extends Message {
     const service = incarnation.scopes.get(call.scope)?.service;
     if (service === undefined) {
       world.trace('note', this.node.id, say('nothing serves', { method: call.name }));
+      world.contentListener?.nothingServes(this.node.id, call);
       return reply(world, incarnation, this, refusal('unavailable', `${this.node.id} does not serve yet`));
     }
     const handler: unknown = (service as Record<string, unknown>)[call.method];
