@@ -1,13 +1,16 @@
 import type { Sentence } from '@lockstep/sentences';
-import { EndlessLoop, Exit, Fatal, type Machine } from './machine.ts';
+import { EndlessLoop, Exit, Fatal, TooManyGoroutines, type Machine } from './machine.ts';
 import { fromBytes, MEMORY_MIB } from './protocol.ts';
 import { ownFrames } from './stacks.ts';
 import { say } from './words.ts';
 
 const [MAX_LINES, MAX_CHARACTERS] = [100, 2000];
 
+/** What a program has used up, if that is why it ended. */
+export type Exhausted = 'steps' | 'memory';
+
 /** Why and where a program has ended. */
-export type Crash = [error: string, frames: string[], isEndless?: boolean];
+export type Crash = [error: string, frames: string[], exhausted?: Exhausted | undefined];
 
 /**
  * Says why and where a program has ended. Throws the error again if the program isn't at fault.
@@ -23,24 +26,27 @@ export function crashOf(error: unknown, machine: Machine, trace: string): Crash 
   const report = reportIn(printed)?.[0];
   if (report !== undefined) {
     const own = report.split('\n\n').find((part) => ownFrames(part).length > 0);
-    return [report.split('\n')[0] ?? '', ownFrames(own ?? trace)];
+    const isOutOfMemory = /^fatal error: .*out of memory/.test(report);
+    return [report.split('\n')[0] ?? '', ownFrames(own ?? trace), isOutOfMemory ? 'memory' : undefined];
   }
   if (error instanceof Exit) {
     const last = printed.trimEnd().split('\n').at(-1) ?? '';
-    return [
-      `${error.message}${last === '' ? '' : `: ${last}`}`,
-      ownFrames(trace),
-      error instanceof EndlessLoop,
-    ];
+    return [`${error.message}${last === '' ? '' : `: ${last}`}`, ownFrames(trace), exhaustedBy(error)];
   }
   // Go's runtime may lack the memory to print its report.
-  if ((error as Error).name === 'RuntimeError' && share > 0.9) return ['fatal error: out of memory', []];
+  if ((error as Error).name === 'RuntimeError' && share > 0.9)
+    return ['fatal error: out of memory', [], 'memory'];
   throw error;
 }
 
+function exhaustedBy(exit: Exit): Exhausted | undefined {
+  if (exit instanceof EndlessLoop) return 'steps';
+  return exit instanceof TooManyGoroutines ? 'memory' : undefined;
+}
+
 /** Says why `go test` might not have crashed with an error, if one of our limits or guesses can cause it. */
-export function doubtOnCrash(error: string): Sentence | undefined {
-  if (/^fatal error: .*out of memory/.test(error)) return say('memory limit', { mib: MEMORY_MIB });
+export function doubtOnCrash([error, , exhausted]: Crash): Sentence | undefined {
+  if (exhausted === 'memory') return say('memory limit', { mib: MEMORY_MIB });
   if (error.startsWith('fatal error: stack overflow')) return say('stack limit', {});
   return doubtOnDecode(error);
 }

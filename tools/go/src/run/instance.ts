@@ -6,12 +6,12 @@ import { mayPause } from '../pauses/control.ts';
 import { watchRaces } from '../races/check.ts';
 import { concurrentMapCrash } from '../races/concurrent-map.ts';
 import type { RaceWatcher } from '../races/watcher.ts';
-import { crashOf, doubtOnCrash, lastPrintsOf, type Crash } from './crash.ts';
+import { crashOf, doubtOnCrash, lastPrintsOf, type Crash, type Exhausted } from './crash.ts';
 import { raiseDoubt } from './doubts.ts';
 import { Fields } from './fields.ts';
 import { Goroutines } from './goroutines.ts';
 import { Locks } from './locks.ts';
-import { EndlessLoop, Exit, Fatal, Machine, type Owner } from './machine.ts';
+import { EndlessLoop, Fatal, Machine, TooManyGoroutines, type Owner } from './machine.ts';
 import { Marks } from './marks.ts';
 import { addOwnFiles, startVariables } from './own-files.ts';
 import { Polls } from './polls.ts';
@@ -29,7 +29,7 @@ export type Recording = Pick<
 export interface InstanceOwner extends Omit<Owner, 'random'> {
   /** Called after each step that the program survives. */
   stepped?(): void;
-  crashed(error: string, frames: readonly string[], isEndless?: boolean): void;
+  crashed(error: string, frames: readonly string[], exhausted?: Exhausted): void;
 }
 
 /** Lets time pass for a detached program, and gives it inputs. Returns why and where it has ended, if it has. */
@@ -225,7 +225,7 @@ export class Instance {
       const crash = crashOf(error, this.machine, this.#exitTrace);
       if (this.isStopped) return;
       for (const line of lastPrintsOf(this.machine)) this.#recording.showPrint?.(line);
-      raiseDoubt(() => doubtOnCrash(crash[0]));
+      raiseDoubt(() => doubtOnCrash(crash));
       this.#owner.crashed(...crash);
       this.isStopped = true;
     }
@@ -249,8 +249,7 @@ export class Instance {
     if ('trace' in output) this.#exitTrace = output.trace;
     if (output.kind === 'endless') throw new EndlessLoop();
     if (output.kind === 'concurrent map') throw new Fatal(...concurrentMapCrash(output));
-    if (output.kind === 'flood')
-      throw new Exit(`fatal error: out of memory, with ${output.goroutines} goroutines that haven't ended`);
+    if (output.kind === 'flood') throw new TooManyGoroutines(output.goroutines);
     if (this.isStopped) return this.#onDetachedOutput?.(output);
     if (output.kind !== 'status') this.#isIdle = false;
     if (output.kind === 'booted') {

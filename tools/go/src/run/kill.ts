@@ -107,8 +107,8 @@ function kill(
     crash = step(nextMs, lost.map(INPUT.noReply));
   }
   if (crash === undefined) return undefined;
-  const [error, frames, isEndless = false] = crash;
+  const [error, frames, exhausted] = crash;
   // MIT sets no limit on what a killed server wastes.
-  if (seen.hasReturned && (isEndless || error.includes('out of memory'))) return undefined;
+  if (seen.hasReturned && exhausted !== undefined) return undefined;
   return world.fail(withStack(broken('no crash/Kill', { node, error }, { kind: 'crash' }), frames));
 }

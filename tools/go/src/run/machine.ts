@@ -111,6 +111,13 @@ export class Fatal extends Exit {
   }
 }
 
+/** A program has more goroutines than its memory can hold. */
+export class TooManyGoroutines extends Exit {
+  constructor(count: number) {
+    super(`fatal error: out of memory, with ${count} goroutines that haven't ended`);
+  }
+}
+
 /** A step has used up its budget. */
 export class EndlessLoop extends Exit {
   constructor() {

@@ -1,6 +1,6 @@
 import type { Host, NodeId, RaftStatus, RpcError } from '@lockstep/api';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
-import { doubtOnDecode } from './crash.ts';
+import { doubtOnDecode, type Exhausted } from './crash.ts';
 import { raiseDoubt } from './doubts.ts';
 import { SharedGlobals } from './globals.ts';
 import { fromPayload, toAscii, toPayload, type Handlers, type Service, type Signature } from './handlers.ts';
@@ -38,7 +38,7 @@ export interface Listener extends Pick<Owner, 'callsOvertake'> {
   output?(output: Output): void;
   /** Called after each step, with the number of the call of `GetState` that is blocked, if any. */
   stepped(blockedLook: number | undefined): void;
-  crashed(error: string, frames: readonly string[]): void;
+  crashed(error: string, frames: readonly string[], exhausted?: Exhausted): void;
   /** Returns the scope for an RPC such as `Raft.RequestVote`. The default is the server's own `Host`. */
   hostFor?(method: string): Host;
   /** Finds the machine for a name that was given to `labrpc.Named`. Calls to an unknown name are lost. */
@@ -131,7 +131,7 @@ export class GoServer {
       globals: listener.isInTester ? listener.shared.globals.join(host) : undefined,
       output: (output) => this.#output(output),
       wantsLook: () => this.#wantsLook(),
-      crashed: (error, frames) => listener.crashed(error, frames),
+      crashed: (...crash) => listener.crashed(...crash),
       stepped: () => {
         this.#write();
         listener.stepped(this.#isLooking ? this.#looks : undefined);

@@ -1,5 +1,6 @@
 import type { Timer } from '@lockstep/api';
 import type { BootContext } from '@lockstep/test-harness/suite';
+import type { Exhausted } from './crash.ts';
 import { raiseDoubt } from './doubts.ts';
 import { endRun, persistedStateOf, withStack, type GoFailed, type GoRun } from './judging.ts';
 import { CALL } from './server.ts';
@@ -26,8 +27,8 @@ export class Watchdog {
     this.#run = run;
   }
 
-  crashed(error: string, frames: readonly string[]): void {
-    const kind = /^fatal error: .*out of memory/.test(error) ? 'budget' : 'crash';
+  crashed(error: string, frames: readonly string[], exhausted?: Exhausted): void {
+    const kind = exhausted === 'memory' ? 'budget' : 'crash';
     const violation = broken('no crash/exit', { node: this.#context.host.id, error }, { kind });
     void endRun(this.#run, this.#context, withStack(violation, frames));
   }

@@ -30,9 +30,10 @@ export function programOn(context: BootContext, run: StoreRun, hooks: Hooks = {}
     isInTester: !run.year.hasProcesses || context.role !== 'server',
     recording: context,
     stepped: (blockedLook) => watchdog.stepped(blockedLook),
-    crashed(error, frames) {
+    crashed(error, frames, exhausted) {
       const waitedMs = host.clock.now() - Math.min(...(run.pendingSince.get(host.id)?.values() ?? []));
-      if (waitedMs < LONG_WAIT_MS || run.isLenient?.() !== true) return watchdog.crashed(error, frames);
+      if (waitedMs < LONG_WAIT_MS || run.isLenient?.() !== true)
+        return watchdog.crashed(error, frames, exhausted);
       const values = { node: host.id, seconds: Math.round(waitedMs / 1000), error };
       void endRun(run, context, broken('progress/gave up', values, { kind: 'budget' }));
     },

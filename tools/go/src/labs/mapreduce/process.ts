@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { asWork, type BootContext, type Sentence } from '@lockstep/test-harness/suite';
 import type { SourcePlace } from '@lockstep/test-harness/trace';
+import type { Exhausted } from '../../run/crash.ts';
 import { Instance } from '../../run/instance.ts';
 import { INPUT, type Answer, type Output } from '../../run/protocol.ts';
 import { parseSolutionLocation } from '../../run/symbols.ts';
@@ -148,15 +149,15 @@ export class Process {
     return say(`before/${kind}`, { name: this.job.folder.nameOf(subject) });
   }
 
-  #crashed(error: string, frames: readonly string[], isEndless = false): void {
+  #crashed(error: string, frames: readonly string[], exhausted?: Exhausted): void {
     this.panicFrames = frames;
     const lines = frames.flatMap((frame) =>
       parseSolutionLocation(frame.replace(/.*\((.*)\)$/, 'solution/$1')),
     );
     const what = say('dies', { error });
     this.finish({ kind: 'exit', text: what, isSuspect: true }, lines);
-    // MIT's tests survive a worker's panic. But these two are too expensive to repeat.
-    if (isEndless || /^fatal error: .*out of memory/.test(error))
+    // MIT's tests survive a worker's panic. But using up its steps or memory is too expensive to repeat.
+    if (exhausted !== undefined)
       this.job.abort(broken('no crash/process', { node: this.node, what }, { kind: 'crash' }), frames);
   }
 

@@ -68,7 +68,7 @@ export class RaftPeer implements Raft {
         run.hasMissedStatus ||= blockedLook !== undefined;
         this.#watchdog.stepped(blockedLook);
       },
-      crashed: (error, frames) => this.#watchdog.crashed(error, frames),
+      crashed: (...crash) => this.#watchdog.crashed(...crash),
     });
   }
 
