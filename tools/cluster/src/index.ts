@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 export { CLUSTER_PROGRAM, LOG_PROGRAM, runCluster } from './run-cluster.ts';
+export { labOfReference } from './disks/written-by.ts';
 export { isNewFolder } from './folder-lock.ts';
 export { referenceCode } from './reference-code.ts';
 export type { ClusterEvents, ClusterOutcome, Code, Leader, RunClusterOptions } from './run-cluster.ts';

@@ -13,7 +13,7 @@ import { endBootstrap, mayBootstrap } from './backup/bootstrap.ts';
 import { DataFolder } from './data-folder.ts';
 import { LostDisks } from './disks/lost.ts';
 import { PausedServers } from './disks/paused.ts';
-import { isReference } from './disks/written-by.ts';
+import { isReference, labOfReference } from './disks/written-by.ts';
 import { InProcessSupervisor } from './embedded.ts';
 import type { FaultControls } from './faults/orders.ts';
 import { runningGroups } from './groups/membership.ts';
@@ -223,11 +223,11 @@ function settingsOf(
     controllers === undefined
       ? {}
       : { sharding: { controllers, membership, data, isFounder: isFirstNode && door === 0 } };
+  const log = kind.code['raft'] ?? '';
+  const isOurLog = isReference(log);
   // A folder of code may have another path on each machine.
-  const log = /^reference.*/.exec(kind.code['raft'] ?? '')?.[0] ?? 'your own code';
-  const runs = `${system} with raft from ${log}`;
-  const isOurLog = isReference(kind.code['raft'] ?? '');
-  const logPolls = isOurLog && log !== 'reference of zab';
+  const runs = `${system} with raft from ${isOurLog ? log : 'your own code'}`;
+  const logPolls = isOurLog && labOfReference(log) !== 'zab';
   const all: Settings[] = [
     ...groups.flatMap((group) => {
       const place = { group, ...(controllers === undefined ? {} : { controllers }) };

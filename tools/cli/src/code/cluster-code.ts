@@ -1,4 +1,4 @@
-import type { Code, RunClusterOptions } from '@lockstep/cluster';
+import { labOfReference, type Code, type RunClusterOptions } from '@lockstep/cluster';
 import type { LoadedImplementation } from '@lockstep/runs';
 import { msg } from '@lockstep/sentences';
 import { visibleText } from '@lockstep/test-harness/text';
@@ -38,9 +38,4 @@ export function codeOf(id: string, { bundle, source, layers }: LoadedImplementat
 
 function referenceFor(layer: string, lab = layer): string {
   return lab === layer ? 'reference' : `reference of ${lab}`;
-}
-
-/** Returns the other lab whose reference a source names. Data folders and backups store sources in this form. */
-export function labOfReference(source: string): string | undefined {
-  return /^reference of (.+)/.exec(source)?.[1];
 }

@@ -1,7 +1,6 @@
-import type { BackupHeader } from '@lockstep/cluster';
+import { labOfReference, type BackupHeader } from '@lockstep/cluster';
 import type { Io } from '../terminal/io.ts';
 import { nextCommand, shellWord } from '../terminal/shell.ts';
-import { labOfReference } from './cluster-code.ts';
 
 /** Returns the `run` command for this code. `flags` has the values of further options, by their names. */
 export function runCommand(

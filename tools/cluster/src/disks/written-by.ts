@@ -7,6 +7,11 @@ export function isReference(source: string): boolean {
   return /^reference( of \w+)?$/.test(source);
 }
 
+/** Returns the other lab whose reference a source names. Data folders and backups store sources in this form. */
+export function labOfReference(source: string): string | undefined {
+  return /^reference of (.+)/.exec(source)?.[1];
+}
+
 /**
  * Reads from the disks in a cluster's folder which of our logs has written there. It changes nothing.
  *
