@@ -241,6 +241,22 @@ describe('the list of causes', () => {
     ]);
   });
 
+  test('groups exceptions by their phrase, however it was worded', () => {
+    const threw = (message: string, error: string): object => {
+      const phrase = { id: 'world/no crash/running', values: { node: 'n1', error } };
+      return { kind: 'crash', property: 'no crash', message, phrase };
+    };
+    const lines = listed(
+      threw('n1 crashed: no entry 3', 'no entry 3'),
+      threw('n1 has died: no entry 4', 'no entry 4'),
+      threw('n1 crashed: no leader', 'no leader'),
+    );
+    expect(lines.slice(1, 3).map((line) => line.slice(line.lastIndexOf('(')))).toEqual([
+      '(raft/A/t0 and 1 more)',
+      '(raft/A/t2)',
+    ]);
+  });
+
   test.each([4, 60])(
     'fits ten causes with %i clauses each, and gives each sentence its command',
     (clauses) => {

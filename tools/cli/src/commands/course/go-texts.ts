@@ -122,10 +122,11 @@ function labPage({ id, title, layers }: LabInfo, { terms, year, language }: GoCo
 
 /** The setting `layers` applies only to TypeScript. A store in Go runs on the Raft that it imports. */
 function withoutLayerRules(terms: CourseTerms, layers: readonly string[]): CourseTerms {
-  const ofLayers = layerRules({ layers, standIns: terms.standIns }, terms.scoring.layers).map(String);
+  const ofLayers = layerRules({ layers }, terms.scoring.layers);
+  const phrases = new Map(terms.phrases);
   return {
     ...terms,
-    rules: terms.rules.filter((rule) => !ofLayers.includes(rule)),
+    rules: terms.rules.filter((rule) => !ofLayers.some(({ id }) => id === phrases.get(rule)?.id)),
     ...(terms.assignments && { assignments: terms.assignments.map((one) => withoutLayerRules(one, layers)) }),
   };
 }

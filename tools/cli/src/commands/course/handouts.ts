@@ -10,7 +10,7 @@ import {
 import { basename } from 'node:path';
 import { summarize } from '../../labs/assignments.ts';
 import { formatPoints } from '../../terminal/table.ts';
-import { msg, pluralize, type Text } from '@lockstep/sentences';
+import { msg, pluralize, type Sentence, type Text } from '@lockstep/sentences';
 import { marked } from './values.ts';
 import { sentencesOf } from '../../labs/course-scoring.ts';
 
@@ -216,7 +216,7 @@ function withTerms(text: string, { due, hiddenPoints }: CourseTerms, say: Handou
 export function layerRules(
   lab: { readonly layers: readonly string[]; readonly standIns?: LabInfo['standIns'] },
   source: CourseTerms['scoring']['layers'],
-): Text[] {
+): Sentence[] {
   return lab.layers.map((id) =>
     source === 'own'
       ? msg`The grader runs this lab on your own ${lab.standIns?.[id] ?? id}, so hand in both.`

@@ -1,5 +1,6 @@
 import { msg } from '@lockstep/sentences';
-import { describeFailure, textShape, wrap } from '@lockstep/test-harness/trace';
+import { firstSentence } from '@lockstep/test-harness/text';
+import { describeFailure, firstMistake, textShape, withShortNames, wrap } from '@lockstep/test-harness/trace';
 import { replayCommand } from '../../failures/failure-view.ts';
 import type { WrittenFailure } from '../../failures/write-failures.ts';
 import { localize, type Io } from '../../terminal/io.ts';
@@ -41,14 +42,23 @@ export function showCauses(io: Io, failures: readonly WrittenFailure[], isExplai
 function groupByCause(failures: readonly WrittenFailure[]): Cause[] {
   const causes = new Map<string, Cause>();
   for (const one of failures) {
-    const { name, summary } = describeFailure(one.failure);
+    const { name } = describeFailure(one.failure);
     const { kind, property } = one.failure.verdict;
     // All exceptions have the same name, so only their messages tell them apart. So do all failed checks.
-    const key = kind === 'crash' || property === 'check' ? `${name} ${textShape(summary)}` : name;
+    const key = kind === 'crash' || property === 'check' ? `${name} ${shapeOf(one)}` : name;
     const known = causes.get(key);
     causes.set(key, known === undefined ? { first: one, others: 0 } : { ...known, others: known.others + 1 });
   }
   return [...causes.values()];
+}
+
+/** Returns what went wrong first, as a phrase if it has one, without the values that vary from run to run. */
+function shapeOf({ failure: { verdict, seed } }: WrittenFailure): string {
+  const { phrase, message } = firstMistake(verdict) ?? verdict;
+  return JSON.stringify(phrase ?? message, (_, value: unknown) => {
+    if (typeof value === 'number') return 0;
+    return typeof value === 'string' ? textShape(firstSentence(withShortNames(value, seed))) : value;
+  });
 }
 
 function titleOf(io: Io, { first: { failure }, others }: Cause): string {
