@@ -279,7 +279,8 @@ export class HistoryReader {
     if (digits === undefined) return time;
     const advice = name === 'ret' ? '. If the operation never returned, write null or leave `ret` out' : '';
     throw this.#complaint(
-      msg`\`${name}\` ${shownDigits(digits)} is too far from the first line's \`call\` to be represented exactly${advice}`,
+      msg`\`${name}\` ${shownDigits(digits)} is too far from the first line's \`call\`
+        to be represented exactly${advice}`,
     );
   }
 
