@@ -21,6 +21,13 @@ labs:
     tests: [raft/A/initial-election]
 `;
 
+/** The same test, as an assignment that grades the tag `lab`. It isn't due yet, so no new commit is late. */
+function settingsForTag(): string {
+  const due = `${Temporal.Now.plainDateISO().add({ days: 2 }).toString()}T12:00Z`;
+  const assignment = `{ lab: raft, tests: [raft/A/initial-election], due: ${due}, commit: { tag: lab } }`;
+  return SETTINGS.replace(/^labs:[^]*/m, `assignments:\n  lab: ${assignment}\n`);
+}
+
 /** Writes the trial's students into `class`, with their roster and the settings. No two have the same code. */
 function writeClass(trial: Trial, designs = DESIGNS): void {
   const roster = ['Student,ID,SIS User ID,SIS Login ID,Section,Lab (1)', '    Points Possible,,,,,100'];
@@ -81,9 +88,9 @@ export const TEACHING: readonly Scenario[] = [
       await trial.prepare(
         `for clone in class/*; do ${git} init && ${git} add . && ${git} commit -m lab && ${git} tag lab; done`,
       );
-      trial.write('grading.yaml', `${SETTINGS}commit: { tag: lab }\n`);
-      await trial.time('a tag, `--dry-run`', grade(trial, '--dry-run'));
-      await trial.time('a tag, one test', grade(trial));
+      trial.write('grading.yaml', settingsForTag());
+      await trial.time('a tag, `--dry-run`', grade(trial, '--assignment', 'lab', '--dry-run'));
+      await trial.time('a tag, one test', grade(trial, '--assignment', 'lab'));
     },
   },
   {
