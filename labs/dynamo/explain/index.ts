@@ -53,8 +53,8 @@ function requestCalls(run: FailedRun): Finding[] {
 
 /** Gives an example of a value that is on too many disks, or on too few. */
 function wrongCopies(run: FailedRun): Finding[] {
-  const scarce = leadOf<TooFewCopies>(run, 'scarce');
-  const lead = scarce ?? leadOf<Amount>(run, 'amount')?.replicated;
+  const tooFew = leadOf<TooFewCopies>(run, 'scarce');
+  const lead = tooFew ?? leadOf<Amount>(run, 'amount')?.replicated;
   if (lead === undefined) return [];
   const { values, copies } = lead;
 
@@ -63,11 +63,11 @@ function wrongCopies(run: FailedRun): Finding[] {
     const nodes = listNodes(disks.map(([node]) => node));
     // A value that we can't find on any disk may just be encoded.
     if (nodes.length === 0) continue;
-    const isWrong = scarce === undefined ? nodes.length > copies : nodes.length < copies;
+    const isWrong = tooFew === undefined ? nodes.length > copies : nodes.length < copies;
     if (!isWrong) continue;
 
     const example = say('copies', { value: text, key: quote(key), copies, nodes });
-    const drop = scarce && movesOf(run, text).findLast(({ isDrop }) => isDrop);
+    const drop = tooFew && movesOf(run, text).findLast(({ isDrop }) => isDrop);
     return [{ evidence: [example, drop && { at: drop.write, sentence: describeMove(drop, text) }] }];
   }
   return [];

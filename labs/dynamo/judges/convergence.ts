@@ -29,14 +29,14 @@ export function convergence(history: History): Judge<DynamoObservation> {
       if (!('settled' in seen) || seen.settled === undefined) return undefined;
       const values = seen.kind === 'read' ? show(seen.values) : showData(seen.data);
       const versions = seen.kind === 'read' ? seen.values : [];
-      const look = `${seen.settled} ${seen.key}`;
-      const other = first.getOrInsertComputed(look, () => ({ node, atMs, values, versions }));
+      const readId = `${seen.settled} ${seen.key}`;
+      const other = first.getOrInsertComputed(readId, () => ({ node, atMs, values, versions }));
       if (other.values === values) return undefined;
       const differing = {
-        given: worded(values),
+        given: describe(values),
         key: seen.key,
         other: other.node,
-        before: worded(other.values),
+        before: describe(other.values),
       };
       const facts = { kind: 'liveness', events: [other] } as const;
       const writtenMs = confirmedMs.get(seen.key) ?? -Infinity;
@@ -65,6 +65,6 @@ function show(values: readonly string[]): string {
 }
 
 /** Values look the same in every language, but the word for none of them needs translating. */
-function worded(shown: string): string | Sentence {
+function describe(shown: string): string | Sentence {
   return shown === 'nothing' ? say('nothing', {}) : shown;
 }

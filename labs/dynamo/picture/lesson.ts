@@ -23,18 +23,18 @@ function unionOf(values: readonly string[]): string[] {
 
 /** Gives each server one shopper, who changes the cart as they last saw it. */
 class Shop extends Cluster {
-  readonly #looks = new Map<NodeId, ClientRead>();
+  readonly #reads = new Map<NodeId, ClientRead>();
   #writes = 0;
 
   async open(server: NodeId): Promise<void> {
-    const look = await this.read(server, key);
-    if (look !== undefined) this.#looks.set(server, look);
+    const read = await this.read(server, key);
+    if (read !== undefined) this.#reads.set(server, read);
   }
 
   async add(server: NodeId, item: string): Promise<void> {
-    const look = this.#looks.get(server);
-    const id = cartOf(++this.#writes, [...unionOf(look?.values ?? []), item]);
-    await this.tasks.begin(server, 'put', (driver) => driver.write({ key, id, isRemoval: false, look }));
+    const read = this.#reads.get(server);
+    const id = cartOf(++this.#writes, [...unionOf(read?.values ?? []), item]);
+    await this.tasks.begin(server, 'put', (driver) => driver.write({ key, id, isRemoval: false, read }));
   }
 }
 

@@ -34,7 +34,7 @@ export interface Write {
   readonly key: string;
   readonly id: string;
   readonly isRemoval: boolean;
-  readonly look?: ClientRead | undefined;
+  readonly read?: ClientRead | undefined;
 }
 
 /** The settings of a test; see `Test.settings`. */
@@ -82,15 +82,15 @@ export class Driver extends ClientMachine {
   }
 
   /** Writes or removes a key, replacing the versions that the client had read. */
-  write({ key, id, isRemoval, look }: Write): Promise<void> {
-    const seen = look?.values ?? [];
+  write({ key, id, isRemoval, read }: Write): Promise<void> {
+    const seen = read?.values ?? [];
     const operation = isRemoval ? call('remove', key) : call('put', key, String(show([id])));
     const text = say('after', { operation, seen: show(seen) });
-    const context = this.#context.copy(look?.context, 'a context');
+    const context = this.#context.copy(read?.context, 'a context');
     return this.#change({ kind: 'writing', text, id, key, seen, isRemoval }, () =>
       isRemoval
         ? this.#store.remove(key, context)
-        : this.#store.put(key, valueOf(id), ...(look === undefined ? [] : [context])),
+        : this.#store.put(key, valueOf(id), ...(read === undefined ? [] : [context])),
     );
   }
 
@@ -104,8 +104,8 @@ export class Driver extends ClientMachine {
   }
 
   /** Writes a value that isn't unique, or removes the key if `text` is undefined. See {@link readText}. */
-  writeText(key: string, text: string | undefined, look?: ClientRead): Promise<void> {
-    const context = this.#context.copy(look?.context, 'a context');
+  writeText(key: string, text: string | undefined, read?: ClientRead): Promise<void> {
+    const context = this.#context.copy(read?.context, 'a context');
     if (text === undefined) return this.#ask(call('remove', key), () => this.#store.remove(key, context));
     return this.#ask(call('put', key, JSON.stringify(text)), () => this.#store.put(key, text, context));
   }

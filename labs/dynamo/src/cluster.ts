@@ -25,7 +25,7 @@ export const CONTRACT_WAIT: WaitLimits = { withinMs: ANSWER_MS, everyMs: 2 };
 export class Cluster extends ServerCluster<Driver> {
   servers: readonly NodeId[];
   /** The limit applies to requests that start from now on. */
-  patience = CONTRACT_WAIT;
+  waitLimits = CONTRACT_WAIT;
   /** The clients' tasks. Each runs on the server that its client talks to. */
   readonly tasks: ClientTasks<Driver, Driver>;
   /** The calls to `setMembers` so far. */
@@ -34,7 +34,7 @@ export class Cluster extends ServerCluster<Driver> {
   #inReach: { readonly servers: readonly NodeId[]; readonly since: number } | undefined;
   readonly #answers = new Map<NodeId, number>();
   readonly #valueBytes: number;
-  readonly #duties: PendingWorkTracker;
+  readonly #pendingWork: PendingWorkTracker;
   #writes = 0;
   #settled = 0;
   #faults = 0;
@@ -45,7 +45,7 @@ export class Cluster extends ServerCluster<Driver> {
     this.servers = world.servers;
     const { valueBytes = 0 }: DynamoSettings = world.settings;
     this.#valueBytes = valueBytes;
-    this.#duties = new PendingWorkTracker(world);
+    this.#pendingWork = new PendingWorkTracker(world);
   }
 
   /** Reads a key. Returns `undefined` if the server is down, or crashes before it answers. */
@@ -53,27 +53,27 @@ export class Cluster extends ServerCluster<Driver> {
     return this.#ask(server, 'get', key, (driver) => driver.read(key, settled));
   }
 
-  /** Writes a new value that replaces the versions in `look`. With `bytes`, the value has at least that length. */
-  async put(server: NodeId, key: string, look?: ClientRead, bytes = 0): Promise<void> {
+  /** Writes a new value that replaces the versions in `read`. With `bytes`, the value has at least that length. */
+  async put(server: NodeId, key: string, read?: ClientRead, bytes = 0): Promise<void> {
     const id = withLength(this.#name('v'), bytes).padEnd(this.#valueBytes, '.');
     await this.#ask(server, 'put', key, (driver) =>
-      this.#write(server, driver, { key, id, isRemoval: false, look }),
+      this.#write(server, driver, { key, id, isRemoval: false, read }),
     );
   }
 
-  /** Removes the versions in `look`. */
-  async remove(server: NodeId, key: string, look: ClientRead | undefined): Promise<void> {
-    if (look === undefined) return;
+  /** Removes the versions in `read`. */
+  async remove(server: NodeId, key: string, read: ClientRead | undefined): Promise<void> {
+    if (read === undefined) return;
     const id = this.#name('r');
     await this.#ask(server, 'remove', key, (driver) =>
-      this.#write(server, driver, { key, id, isRemoval: true, look }),
+      this.#write(server, driver, { key, id, isRemoval: true, read }),
     );
   }
 
   async #write(server: NodeId, driver: Driver, write: Write): Promise<void> {
-    this.#duties.replacing(write.look?.values);
+    this.#pendingWork.replacing(write.read?.values);
     await driver.write(write);
-    this.#duties.written(server, write);
+    this.#pendingWork.written(server, write);
   }
 
   /** Reads the key `cart`, merges its siblings by their union, and writes it back with this item. */
@@ -92,7 +92,7 @@ export class Cluster extends ServerCluster<Driver> {
     const disturbances = (): number => this.#writes + this.#faults;
     const before = disturbances();
     await this.sleep(SETTLE_MS);
-    if (disturbances() === before) await this.look(['cart']);
+    if (disturbances() === before) await this.readEverywhere(['cart']);
   }
 
   override crash(...nodes: readonly NodeId[]): void {
@@ -109,10 +109,10 @@ export class Cluster extends ServerCluster<Driver> {
     const key = 'cart';
     const number = ++this.#writes;
     await this.#ask(server, 'put', key, async (driver) => {
-      const look = await driver.read(key);
-      const items = new Set(look.values.flatMap((value) => itemsOf(value) ?? []));
+      const read = await driver.read(key);
+      const items = new Set(read.values.flatMap((value) => itemsOf(value) ?? []));
       change(items);
-      await this.#write(server, driver, { key, id: cartOf(number, items), isRemoval: false, look });
+      await this.#write(server, driver, { key, id: cartOf(number, items), isRemoval: false, read });
     });
   }
 
@@ -121,11 +121,11 @@ export class Cluster extends ServerCluster<Driver> {
     return this.#ask(server, 'get', key, (driver) => driver.readText(key));
   }
 
-  /** Writes a value that isn't unique, or removes the versions in `look` if `text` is undefined. */
-  async writeText(server: NodeId, key: string, text: string | undefined, look?: ClientRead): Promise<void> {
-    this.#duties.replacing(look?.values);
+  /** Writes a value that isn't unique, or removes the versions in `read` if `text` is undefined. */
+  async writeText(server: NodeId, key: string, text: string | undefined, read?: ClientRead): Promise<void> {
+    this.#pendingWork.replacing(read?.values);
     await this.#ask(server, text === undefined ? 'remove' : 'put', key, (driver) =>
-      driver.writeText(key, text, look),
+      driver.writeText(key, text, read),
     );
   }
 
@@ -147,9 +147,9 @@ export class Cluster extends ServerCluster<Driver> {
     const boot = world.driver(server);
     await this.#ask(server, 'setMembers', members.join(' '), async (driver) => {
       const announcement = { node: server, members, change };
-      this.#duties.changing(announcement);
+      this.#pendingWork.changing(announcement);
       await driver.setMembers(members, change);
-      this.#duties.changed(announcement);
+      this.#pendingWork.changed(announcement);
     });
     // If a crash interrupted the call, the server may not have had time to write to disk.
     const hasReturned = boot !== undefined && world.driver(server) === boot && this.#wasInReach(server, atMs);
@@ -235,18 +235,18 @@ export class Cluster extends ServerCluster<Driver> {
       await world.quiet({ without, withinMs, isInterruptible, undone: () => this.undone(present, sinceMs) });
       // The disks don't show whether a removal or an update has arrived. Only a read does, and it must wait.
       await this.sleepUntil(sinceMs + withinMs);
-      if (!isInterruptible) this.#duties.converged(present, sinceMs);
+      if (!isInterruptible) this.#pendingWork.converged(present, sinceMs);
     });
   }
 
   /** Continues a quiet period of all servers, until they have deleted their hints and the replaced values. */
   dropExtraCopies(): Promise<void> {
-    return this.#stayQuiet(SETTLE_MS, () => this.#duties.extraCopy(this.servers));
+    return this.#stayQuiet(SETTLE_MS, () => this.#pendingWork.extraCopy(this.servers));
   }
 
   /** Continues a quiet period of all servers, until no disk holds more than `bytes`. Remove every key first. */
   dropTombstones(bytes: number): Promise<void> {
-    return this.#stayQuiet(FORGET_MS, () => this.#duties.leftover(this.servers, bytes));
+    return this.#stayQuiet(FORGET_MS, () => this.#pendingWork.leftover(this.servers, bytes));
   }
 
   #stayQuiet(withinMs: number, undone: () => PendingWork | undefined): Promise<void> {
@@ -255,22 +255,22 @@ export class Cluster extends ServerCluster<Driver> {
 
   /** @param sinceMs the start of the period. A write that was still waiting then has a later deadline. */
   protected override undone(present: readonly NodeId[], sinceMs = Infinity): PendingWork | undefined {
-    return this.#duties.missingCopy(present, sinceMs);
+    return this.#pendingWork.missingCopy(present, sinceMs);
   }
 
   protected override get recoveryMs(): number {
     return SETTLE_MS;
   }
 
-  /** Like {@link quiet}, followed by {@link look}. Other threads may keep sending requests meanwhile. */
+  /** Like {@link quiet}, followed by {@link readEverywhere}. Other threads may keep sending requests meanwhile. */
   async settle(keys: readonly string[]): Promise<void> {
     await this.repair();
     await this.converge({}, true);
-    await this.look(keys);
+    await this.readEverywhere(keys);
   }
 
   /** Reads keys on all servers at a time when they must agree. The judges check that the answers match. */
-  async look(keys: readonly string[]): Promise<void> {
+  async readEverywhere(keys: readonly string[]): Promise<void> {
     const settled = this.nextSettled();
     for (const key of keys) await Promise.all(this.servers.map((server) => this.read(server, key, settled)));
   }
@@ -286,11 +286,11 @@ export class Cluster extends ServerCluster<Driver> {
   /** Like {@link settle}, for keys that merge automatically. */
   async settleData(keys: readonly string[]): Promise<void> {
     await this.settle([]);
-    await this.lookAtData(keys);
+    await this.readDataEverywhere(keys);
   }
 
-  /** Like {@link look}, for keys that merge automatically. Returns the servers' answers. */
-  async lookAtData(keys: Iterable<string>): Promise<DynamoData[]> {
+  /** Like {@link readEverywhere}, for keys that merge automatically. Returns the servers' answers. */
+  async readDataEverywhere(keys: Iterable<string>): Promise<DynamoData[]> {
     const settled = this.nextSettled();
     const given: (DynamoData | undefined)[] = [];
     for (const key of keys)
@@ -304,7 +304,7 @@ export class Cluster extends ServerCluster<Driver> {
     key: string,
     request: (driver: Driver) => Promise<T>,
   ): Promise<T | undefined> {
-    const { patience } = this;
+    const { waitLimits } = this;
     const what = `${operation}(${key})`;
     let answer: T | undefined;
     const begun = await this.tasks
@@ -319,8 +319,8 @@ export class Cluster extends ServerCluster<Driver> {
       return (this.tasks.isOver(begun) || this.world.now >= from + ANSWER_MS - 10) && EXCUSED;
     };
     await this.world.until(isOver, {
-      ...patience,
-      violation: () => this.#unanswered({ node: server, what, limit: patience.withinMs }, key, from),
+      ...waitLimits,
+      violation: () => this.#unanswered({ node: server, what, limit: waitLimits.withinMs }, key, from),
     });
     this.#answers.set(server, this.answersOf(server) + 1);
     return answer;

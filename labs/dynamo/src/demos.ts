@@ -38,8 +38,8 @@ const carts = defineTest<Cluster, CartPlan>({
       cluster.tasks,
       (server) => ({
         read: (key) => server.read(key),
-        write: async (key, id, look) => {
-          await server.write({ key, id, isRemoval: false, look });
+        write: async (key, id, read) => {
+          await server.write({ key, id, isRemoval: false, read });
           return true;
         },
       }),

@@ -52,8 +52,8 @@ export class PendingWorkTracker {
   }
 
   /** Records that a server has confirmed a write. */
-  written(writer: NodeId, { key, id, look }: Write): void {
-    for (const value of idsIn(look?.values)) this.#replaced.set(value, writer);
+  written(writer: NodeId, { key, id, read }: Write): void {
+    for (const value of idsIn(read?.values)) this.#replaced.set(value, writer);
     for (const value of idsIn(id))
       this.#versions.push({ value, key, writer, confirmedMs: this.#world.now, sources: new Set([writer]) });
   }
@@ -85,10 +85,10 @@ export class PendingWorkTracker {
     for (const version of this.#owed(isLocal ? present : this.#world.servers, sinceMs)) {
       const holders = holdersOf(version);
       if (holders.length === 0) continue;
-      const undone = isLocal
+      const pending = isLocal
         ? missingReplica(version, holders, present)
         : this.#missingOwner(version, holders);
-      if (undone !== undefined) return undone;
+      if (pending !== undefined) return pending;
     }
     return undefined;
   }

@@ -10,7 +10,7 @@ const putAndGet = defineTest<Cluster>({
   async run(cluster) {
     await cluster.ready();
     await cluster.put(cluster.at(0), 'a');
-    await cluster.look(['a']);
+    await cluster.readEverywhere(['a']);
   },
 });
 
@@ -24,7 +24,7 @@ const replace = defineTest<Cluster>({
     await cluster.ready();
     await cluster.put(cluster.at(0), 'a');
     await cluster.put(cluster.at(0), 'a', await cluster.read(cluster.at(0), 'a'));
-    await cluster.look(['a']);
+    await cluster.readEverywhere(['a']);
   },
 });
 

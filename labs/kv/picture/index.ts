@@ -39,9 +39,9 @@ export function picture(scene: Scene): Painter<PictureObservation> {
       const { operations } = store;
       const isBlamed = operations.some(({ input }) => input.key === blamed);
       const key = (isBlamed ? (blamed as string) : operations.at(-1)?.input.key) ?? 'x';
-      const misread = operations.find((one) => one.misread && one.input.key === key)?.misread;
+      const wrongResult = operations.find((one) => one.wrongResult && one.input.key === key)?.wrongResult;
       const valueAt = (index: number): string =>
-        misread ? misread.shorten(store.entryAt(key, index).value) : endOf(store.endAt(key, index));
+        wrongResult ? wrongResult.shorten(store.entryAt(key, index).value) : endOf(store.endAt(key, index));
       const states = [...store.servers].filter(([node]) => servers.includes(node));
       const last = Math.max(SLOTS, ...states.flatMap(([, one]) => [one.stored, ...one.proposed.keys()]));
       // A store in Go keeps its log to itself. Empty logs and values would mislead.
@@ -68,10 +68,10 @@ export function picture(scene: Scene): Painter<PictureObservation> {
   };
 }
 
-function answerOf({ input, output, misread }: Operation): Text {
-  if (typeof output !== 'object' || misread === undefined)
+function answerOf({ input, output, wrongResult }: Operation): Text {
+  if (typeof output !== 'object' || wrongResult === undefined)
     return say('confirmed', { operation: labelOf(input) });
-  const { implied, isStale, shorten } = misread;
+  const { implied, isStale, shorten } = wrongResult;
   const value = shorten(output.value);
   if (isStale) return say('stale', { value });
   const isOnlyVersion = output.value === implied.value && output.version !== implied.version;
@@ -140,8 +140,8 @@ function clientPieces(scene: Scene, store: Store, node: NodeId, { x, y }: Point)
   const wrong = own.find(({ isWrong }) => isWrong);
   const latest = wrong ?? open[0] ?? own.at(-1);
   const resultOf = (operation: Operation): Chip => {
-    const { input, output, misread } = operation;
-    const shorten = misread?.shorten ?? endOf;
+    const { input, output, wrongResult } = operation;
+    const shorten = wrongResult?.shorten ?? endOf;
     const text =
       typeof output === 'object' ? `${brief(input.key, 6)} → "${shorten(output.value)}"` : nameOf(input);
     if (output === undefined) return { text, tone: 'warn', look: 'dashed' };

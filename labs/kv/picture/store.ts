@@ -38,7 +38,7 @@ export interface Operation {
   isRetried?: boolean;
   isWrong?: boolean;
   /** For a read with a wrong result. */
-  misread?: WrongResult;
+  wrongResult?: WrongResult;
   /** The server whose reply came last. */
   server?: NodeId;
 }
@@ -177,7 +177,7 @@ export class Store {
       operation.output = output;
       operation.isWrong = isWrongResult(this.#scene, fact);
       if (operation.isWrong && typeof output === 'object')
-        operation.misread = this.#compare(operation, output);
+        operation.wrongResult = this.#compare(operation, output);
       if (operation.isRetried === true) this.#scene.reach('lost-reply');
       if (typeof output === 'object')
         this.#scene.tell(say('returns a value', { node, value: endOf(output.value) }), 'good');

@@ -62,9 +62,9 @@ export class Cluster extends StoreCluster<Driver, Client> {
 
   /** Runs one task, with the time limit of an ordinary operation. */
   async run(client: NodeId, what: string, task: Task, withinMs: number = SETTLE_MS): Promise<void> {
-    const begun = await this.begin(client, what, task);
+    const started = await this.begin(client, what, task);
     const why = say(this.servers.length > 1 ? 'a majority in reach' : 'the server in reach', {});
-    await this.ended([begun], withinMs, why);
+    await this.ended([started], withinMs, why);
   }
 
   // Quiet periods.

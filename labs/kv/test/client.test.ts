@@ -4,8 +4,8 @@ import { Locker } from '../src/locker.ts';
 import type { LockChanged } from '../src/seen.ts';
 
 test('a padded value is shown by its token', () => {
-  const said = describe({ op: 'put-if', key: 'k', value: `<abc>${'.'.repeat(99)}`, version: 2 });
-  expect(String(said)).toBe(`put-if(k, "<abc>${'.'.repeat(19)}…", version 2)`);
+  const text = describe({ op: 'put-if', key: 'k', value: `<abc>${'.'.repeat(99)}`, version: 2 });
+  expect(String(text)).toBe(`put-if(k, "<abc>${'.'.repeat(19)}…", version 2)`);
 });
 
 test('a series of tokens is shown by its end', () => {

@@ -30,8 +30,8 @@ export function mappedTwice(shuffle: Shuffle): Finding | undefined {
 /** Finds a call of combine with a value that nobody emitted, or that an earlier call had merged already. */
 export function invalidCombineInput(shuffle: Shuffle, key: string): Finding | undefined {
   // In a reduce attempt, such a value may have come from any earlier stage.
-  const mapper = shuffle.mappers.find(({ overdrawn }) => overdrawn.has(key));
-  const { call, surplus = [] } = mapper?.overdrawn.get(key) ?? {};
+  const mapper = shuffle.mappers.find(({ unexpectedInputs }) => unexpectedInputs.has(key));
+  const { call, surplus = [] } = mapper?.unexpectedInputs.get(key) ?? {};
   if (mapper === undefined || call === undefined) return undefined;
   const { combinations } = mapper.attempt;
   const previous = combinations.slice(0, combinations.indexOf(call)).findLast(({ seen }) => seen.key === key);

@@ -17,7 +17,7 @@ export interface PairFlow {
   /** What was left after the attempt's calls of combine. */
   readonly after: Pairs;
   /** For each key, the first call of combine with values that the attempt didn't have. */
-  readonly overdrawn: ReadonlyMap<
+  readonly unexpectedInputs: ReadonlyMap<
     string,
     { readonly call: Combination; readonly surplus: readonly string[] }
   >;
@@ -36,15 +36,15 @@ export function pairFlowOfReducer(job: JobRecord, attempt: Attempt, mappers: rea
 
 function accountOf(job: JobRecord, attempt: Attempt, before: Pairs): PairFlow {
   const after = new Map(before);
-  const overdrawn = new Map<string, { call: Combination; surplus: string[] }>();
+  const unexpectedInputs = new Map<string, { call: Combination; surplus: string[] }>();
   for (const call of attempt.combinations) {
     const { key, result } = call.seen;
     const [given, held] = [job.valuesIn(call), after.get(key) ?? []];
     const surplus = without(given, held);
-    if (surplus.length > 0 && !overdrawn.has(key)) overdrawn.set(key, { call, surplus });
+    if (surplus.length > 0 && !unexpectedInputs.has(key)) unexpectedInputs.set(key, { call, surplus });
     after.set(key, [...without(held, given), result]);
   }
-  return { attempt, before, after, overdrawn };
+  return { attempt, before, after, unexpectedInputs };
 }
 
 /** Groups pairs by their keys. */

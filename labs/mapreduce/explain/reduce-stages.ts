@@ -80,7 +80,8 @@ export function wrongGrouping(shuffle: Shuffle, key: string): Finding | undefine
   const { reader, delivered, reducer, got } = shuffle;
   if (delivered === undefined || reader.compare(delivered, key) !== 'due') return undefined;
   const combination =
-    reducer.overdrawn.get(key)?.call ?? reducer.attempt.combinations.findLast(({ seen }) => seen.key === key);
+    reducer.unexpectedInputs.get(key)?.call ??
+    reducer.attempt.combinations.findLast(({ seen }) => seen.key === key);
   const values = {
     attempt: nameOf(reducer.attempt),
     key: quote(key),

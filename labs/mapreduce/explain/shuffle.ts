@@ -61,11 +61,11 @@ export class Shuffle {
 
   /** The keys for which reduce didn't get the values that were left for it. */
   get wrongKeys(): string[] {
-    const accounts = [...this.mappers, this.reducer];
+    const flows = [...this.mappers, this.reducer];
     return [...this.got.keys()].filter(
       (key) =>
         !isSameBag(this.got.get(key), this.reducer.after.get(key)) ||
-        accounts.some(({ overdrawn }) => overdrawn.has(key)),
+        flows.some(({ unexpectedInputs }) => unexpectedInputs.has(key)),
     );
   }
 

@@ -9,10 +9,10 @@ const NEED_BACKUPS = ['C/backup-tasks', 'C/stuck-record'];
 export const unbegun: UnstartedWorkFinder<unknown, MapReduceObservation> = () => {
   let begun: string[] = [];
   return {
-    observe(seen) {
-      if (seen.kind === 'job-posted') begun = [];
-      if (seen.kind === 'mapping') begun.push(`${seen.path}\n${seen.line}`);
-      if (seen.kind === 'reducing') begun.push(seen.key);
+    observe(observation) {
+      if (observation.kind === 'job-posted') begun = [];
+      if (observation.kind === 'mapping') begun.push(`${observation.path}\n${observation.line}`);
+      if (observation.kind === 'reducing') begun.push(observation.key);
     },
     find({ test, violation }) {
       if (!NEED_BACKUPS.includes(test) || violation.kind === 'safety') return false;

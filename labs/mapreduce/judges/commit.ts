@@ -12,13 +12,13 @@ export function commit(): Judge<MapReduceObservation> {
   let folder = '';
   return {
     property: 'atomic commit' satisfies Property,
-    observe(seen, { atMs }) {
-      if (seen.kind === 'job-posted') {
+    observe(observation, { atMs }) {
+      if (observation.kind === 'job-posted') {
         committed.clear();
-        folder = `${seen.output}/`;
+        folder = `${observation.output}/`;
       }
-      if (seen.kind !== 'file-changed') return undefined;
-      const { path, how, by } = seen;
+      if (observation.kind !== 'file-changed') return undefined;
+      const { path, how, by } = observation;
       const first = committed.get(path);
       if (first !== undefined) {
         const events = [{ atMs: first.atMs }];

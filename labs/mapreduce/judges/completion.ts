@@ -16,16 +16,20 @@ export function completion(isWhole: boolean): Judge<MapReduceObservation> {
 
   return {
     property: 'completion' satisfies Property,
-    observe(seen, { node = '' }) {
-      if (seen.kind === 'job-posted') {
-        outputs = seen.expected.map((text, task) => ({ path: outputPath(seen.output, task), text }));
+    observe(observation, { node = '' }) {
+      if (observation.kind === 'job-posted') {
+        outputs = observation.expected.map((text, task) => ({
+          path: outputPath(observation.output, task),
+          text,
+        }));
         isOver = false;
         committed.clear();
       }
-      if (seen.kind === 'file-changed' && seen.how === 'rename') committed.add(seen.path);
-      if (seen.kind === 'worker-finished' && !isOver) return broken('completion/early exit', { node });
-      if (seen.kind !== 'progressed') return undefined;
-      const { state, reduce } = seen.progress;
+      if (observation.kind === 'file-changed' && observation.how === 'rename')
+        committed.add(observation.path);
+      if (observation.kind === 'worker-finished' && !isOver) return broken('completion/early exit', { node });
+      if (observation.kind !== 'progressed') return undefined;
+      const { state, reduce } = observation.progress;
       if (state !== 'running') isOver = true;
       const missing = state === 'succeeded' ? outputs.find(({ path }) => !committed.has(path)) : undefined;
       if (missing !== undefined) {

@@ -19,20 +19,20 @@ export function contract(isWhole: boolean): Judge<MapReduceObservation> {
 
   return {
     property: 'contract' satisfies Property,
-    observe(seen, moment) {
+    observe(observation, moment) {
       const { node = '' } = moment;
-      if (seen.kind === 'misused') return misused(seen.what, node);
-      if (seen.kind === 'job-posted') {
-        job = seen;
+      if (observation.kind === 'misused') return misused(observation.what, node);
+      if (observation.kind === 'job-posted') {
+        job = observation;
         last = firstBoot = undefined;
       }
-      if (seen.kind !== 'progressed') return undefined;
+      if (observation.kind !== 'progressed') return undefined;
       if (moment.boot !== boot) last = undefined;
       boot = moment.boot;
       firstBoot ??= boot;
-      const further = isWhole ? wrongFurther(seen.progress, last, boot === firstBoot) : undefined;
-      const wrong = wrongWith(seen.progress, last, job) ?? further;
-      last = seen.progress;
+      const further = isWhole ? wrongFurther(observation.progress, last, boot === firstBoot) : undefined;
+      const wrong = wrongWith(observation.progress, last, job) ?? further;
+      last = observation.progress;
       return wrong === undefined ? undefined : broken('contract/progress', { what: wrong }, { node });
     },
   };

@@ -14,16 +14,16 @@ export function counters(isWhole: boolean, isEveryJob = false): Judge<MapReduceO
   let firstBoot: number | undefined;
   return {
     property: 'counters' satisfies Property,
-    observe(seen, { node = '', boot }) {
-      if (seen.kind === 'job-posted') {
-        job = seen;
+    observe(observation, { node = '', boot }) {
+      if (observation.kind === 'job-posted') {
+        job = observation;
         firstBoot = undefined;
       }
-      if (seen.kind !== 'progressed' || job === undefined) return undefined;
+      if (observation.kind !== 'progressed' || job === undefined) return undefined;
       firstBoot ??= boot;
-      const isFinal = seen.progress.state === 'succeeded' && boot === firstBoot;
+      const isFinal = observation.progress.state === 'succeeded' && boot === firstBoot;
       if (!isWhole && (!isFinal || (boot > 1 && !isEveryJob))) return undefined;
-      const actual = seen.progress.counters;
+      const actual = observation.progress.counters;
       for (const name of new Set([...Object.keys(job.counters), ...Object.keys(actual)])) {
         const [expected, count] = [countIn(job.counters, name), countIn(actual, name)];
         if (isFinal ? count === expected : count <= expected) continue;

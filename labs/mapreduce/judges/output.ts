@@ -18,28 +18,29 @@ export function output(): Judge<MapReduceObservation> {
   return {
     property: 'output' satisfies Property,
     finish: () => incomplete,
-    observe(seen) {
-      if (seen.kind === 'job-posted') {
-        job = seen;
+    observe(observation) {
+      if (observation.kind === 'job-posted') {
+        job = observation;
         incomplete = undefined;
       }
-      if (seen.kind === 'progressed' && seen.progress.state !== 'running') return incomplete;
-      if (seen.kind !== 'file-changed' || seen.how !== 'rename' || job === undefined) return undefined;
-      const { path, content = '', by } = seen;
+      if (observation.kind === 'progressed' && observation.progress.state !== 'running') return incomplete;
+      if (observation.kind !== 'file-changed' || observation.how !== 'rename' || job === undefined)
+        return undefined;
+      const { path, content = '', by } = observation;
       const { output: folder } = job;
       const task = job.expected.findIndex((_, i) => outputPath(folder, i) === path);
       if (task < 0) return broken('output/foreign', { path }, { node: by });
-      const mixed = job.isTagged ? checkTags(seen) : undefined;
+      const mixed = job.isTagged ? checkTags(observation) : undefined;
       if (mixed !== undefined) return mixed;
       const comparable = job.isTagged ? withoutTags : (text: string): string => text;
       const parts = job.expected.map(comparable);
       const [actual, expected] = [comparable(content), parts[task] ?? ''];
       if (expected === actual) return undefined;
-      const elsewhere = misplaced(seen, job, parts, actual);
+      const elsewhere = misplaced(observation, job, parts, actual);
       if (elsewhere !== undefined) return elsewhere;
-      const missing = job.isTagged ? undefined : missingLines(seen, expected);
+      const missing = job.isTagged ? undefined : missingLines(observation, expected);
       incomplete ??= missing;
-      return missing === undefined ? difference(seen, actual, expected) : undefined;
+      return missing === undefined ? difference(observation, actual, expected) : undefined;
     },
   };
 }

@@ -8,14 +8,18 @@ export function validity(): Judge<MapReduceObservation> {
   let records = new Map<string, ReadonlySet<string>>();
   return {
     property: 'whole records' satisfies Property,
-    observe(seen, { node = '' }) {
-      if (seen.kind === 'job-posted')
-        records = new Map(Object.entries(seen.records).map(([path, lines]) => [path, new Set(lines)]));
-      if (seen.kind !== 'mapping') return undefined;
-      const lines = records.get(seen.path);
-      if (lines === undefined) return broken('whole records/foreign', { path: seen.path }, { node });
-      if (lines.has(seen.line)) return undefined;
-      return broken('whole records/no line', { node, line: quoted(seen.line), path: seen.path });
+    observe(observation, { node = '' }) {
+      if (observation.kind === 'job-posted')
+        records = new Map(Object.entries(observation.records).map(([path, lines]) => [path, new Set(lines)]));
+      if (observation.kind !== 'mapping') return undefined;
+      const lines = records.get(observation.path);
+      if (lines === undefined) return broken('whole records/foreign', { path: observation.path }, { node });
+      if (lines.has(observation.line)) return undefined;
+      return broken('whole records/no line', {
+        node,
+        line: quoted(observation.line),
+        path: observation.path,
+      });
     },
   };
 }

@@ -76,11 +76,11 @@ function picture(scene: Scene): Painter<MapReduceObservation | TraceObservation>
     height: 406,
     label: (message) => (message.kind === 'replied' && message.call.to !== COORDINATOR ? 'counts' : ''),
     see(fact) {
-      const seen = fact.kind === 'seen' ? fact.seen : undefined;
-      if (seen?.kind === 'job-posted') job = seen;
-      if (seen?.kind === 'file-changed' && seen.how === 'rename') output = seen.content;
+      const observation = fact.kind === 'seen' ? fact.seen : undefined;
+      if (observation?.kind === 'job-posted') job = observation;
+      if (observation?.kind === 'file-changed' && observation.how === 'rename') output = observation.content;
       if (fact.kind === 'sent' && fact.to !== COORDINATOR) fetching.add(fact.node);
-      if (output !== undefined || seen?.kind === 'mapping') fetching.clear();
+      if (output !== undefined || observation?.kind === 'mapping') fetching.clear();
       return tasks.see(fact) || fact.kind === 'crash' || fact.kind === 'sent';
     },
     draw() {

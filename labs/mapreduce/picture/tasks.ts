@@ -81,26 +81,30 @@ export class Tasks {
     return true;
   }
 
-  #observe(node: NodeId, seen: MapReduceObservation | TraceObservation, worker: Worker | undefined): boolean {
-    if (seen.kind === 'job-posted') this.#post(seen);
-    else if (seen.kind === 'posting') this.#plan(seen);
-    else if (seen.kind === 'progressed') this.#progress(seen.progress);
-    else if (seen.kind === 'file-changed') this.#commit(seen);
+  #observe(
+    node: NodeId,
+    observation: MapReduceObservation | TraceObservation,
+    worker: Worker | undefined,
+  ): boolean {
+    if (observation.kind === 'job-posted') this.#post(observation);
+    else if (observation.kind === 'posting') this.#plan(observation);
+    else if (observation.kind === 'progressed') this.#progress(observation.progress);
+    else if (observation.kind === 'file-changed') this.#commit(observation);
     else if (worker === undefined) return false;
-    else if (seen.kind === 'mapping') {
+    else if (observation.kind === 'mapping') {
       // Equal lines may be in several splits.
-      const tasks = this.#taskOfLine.get(seen.path)?.get(seen.line) ?? [];
+      const tasks = this.#taskOfLine.get(observation.path)?.get(observation.line) ?? [];
       const current = runningOn(worker)?.task;
-      this.#call(node, worker, tasks.find((task) => task === current) ?? tasks[0], seen.line);
-    } else if (seen.kind === 'reducing')
-      this.#call(node, worker, this.reduces[this.#partition(seen.key)], seen.key);
-    else if (seen.kind === 'mapped') {
+      this.#call(node, worker, tasks.find((task) => task === current) ?? tasks[0], observation.line);
+    } else if (observation.kind === 'reducing')
+      this.#call(node, worker, this.reduces[this.#partition(observation.key)], observation.key);
+    else if (observation.kind === 'mapped') {
       const attempt = runningOn(worker);
       if (attempt?.calls === attempt?.task.split?.records) this.#end(worker, attempt);
-    } else if (seen.kind === 'renaming') {
-      if (runningOn(worker)?.task.path === seen.path) this.#end(worker, runningOn(worker));
-    } else if (seen.kind === 'appending') worker.lastPath = seen.path;
-    else if (seen.kind === 'worker-finished') {
+    } else if (observation.kind === 'renaming') {
+      if (runningOn(worker)?.task.path === observation.path) this.#end(worker, runningOn(worker));
+    } else if (observation.kind === 'appending') worker.lastPath = observation.path;
+    else if (observation.kind === 'worker-finished') {
       this.#stop(worker);
       worker.isFinished = true;
     } else return false;

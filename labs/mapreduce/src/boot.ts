@@ -21,35 +21,35 @@ export const COORDINATOR = 'c';
 export async function boot(context: BootContext<MapReduceObservation>): Promise<Driver> {
   const factories = readFactories(context.exports);
   const board = context.deps.board as { read(args: undefined): Promise<JobSpec> };
-  const posting = await board.read(undefined);
+  const spec = await board.read(undefined);
   return context.role === 'coordinator'
-    ? startCoordinator(context, factories, posting)
-    : startWorker(context, factories, posting);
+    ? startCoordinator(context, factories, spec)
+    : startWorker(context, factories, spec);
 }
 
 async function startCoordinator(
   context: BootContext<MapReduceObservation>,
   factories: MapReduce,
-  posting: JobSpec,
+  spec: JobSpec,
 ): Promise<CoordinatorDriver> {
-  const shared = openStore(context, posting, 'shared');
-  const made: unknown = await factories.coordinator(context.host, posting.job, Object.freeze({ shared }));
+  const shared = openStore(context, spec, 'shared');
+  const made: unknown = await factories.coordinator(context.host, spec.job, Object.freeze({ shared }));
   return new CoordinatorDriver(fitting<Coordinator>(made, 'coordinator', 'progress'), context);
 }
 
 async function startWorker(
   context: BootContext<MapReduceObservation>,
   factories: MapReduce,
-  posting: JobSpec,
+  spec: JobSpec,
 ): Promise<WorkerDriver> {
   const { host, boot: bootNumber } = context;
-  const { memoryBytes, pace, recordMs = 0, keyMs = 0 } = posting;
+  const { memoryBytes, pace, recordMs = 0, keyMs = 0 } = spec;
   const speed = { pace: pace?.[host.id] ?? 1 };
-  const longCalls = new Map(posting.longCalls);
+  const longCalls = new Map(spec.longCalls);
   const held = new HeldBytes();
   let drawn = 0;
   const machine = { draw: () => bootNumber * 1_000_000 + ++drawn, failures: 1 };
-  const app = instrument(makeApp(posting.app, machine), {
+  const app = instrument(makeApp(spec.app, machine), {
     observe: context.observe,
     peek: context.peek,
     sleep: (ms, name) => asWork(context, name, () => host.clock.sleep(ms)),
@@ -58,8 +58,8 @@ async function startWorker(
     emitted: (key, value, path) => held.emitted(key, value, path),
   });
   const stores = Object.freeze({
-    shared: openStore(context, posting, 'shared'),
-    local: held.watch(openStore(context, posting, 'local')),
+    shared: openStore(context, spec, 'shared'),
+    local: held.watch(openStore(context, spec, 'local')),
     ...(memoryBytes === undefined ? {} : { memoryBytes }),
   });
   const made: unknown = await factories.worker(host, COORDINATOR, app, stores);

@@ -27,12 +27,12 @@ export class CoordinatorDriver {
   sample(): void {
     this.#inspect();
     // An exception here is the implementation's crash, or its `NotImplemented`.
-    const said = this.#coordinator.progress();
+    const reported = this.#coordinator.progress();
     // Most events change nothing, and comparing is much cheaper than copying.
-    if (this.progress !== undefined && isSame(said, this.progress)) return;
+    if (this.progress !== undefined && isSame(reported, this.progress)) return;
     let progress: JobProgress;
     try {
-      progress = this.#context.copy(said, 'the progress');
+      progress = this.#context.copy(reported, 'the progress');
     } catch (error) {
       const what = error instanceof Error ? error.message : 'progress() gave something that cannot be copied';
       return this.#context.observe({ kind: 'misused', what });

@@ -4,9 +4,9 @@ import type { MapReduceObservation } from './seen.ts';
 
 /** The hooks that observe an application and make it take time. */
 export interface Instruments {
-  readonly observe: (seen: MapReduceObservation) => void;
+  readonly observe: (observation: MapReduceObservation) => void;
   /** Reports to the advisory judges. */
-  readonly peek?: ((seen: MapReduceObservation) => void) | undefined;
+  readonly peek?: ((observation: MapReduceObservation) => void) | undefined;
   readonly sleep: (ms: number, name: string) => Promise<void>;
   readonly recordMs: (line: string) => number;
   readonly keyMs: (key: string) => number;

@@ -25,14 +25,14 @@ export interface JobSpec {
 export class JobBoard implements Device {
   readonly waits = ['read'] as const;
   readonly handlers: Device['handlers'];
-  #posting: JobSpec | undefined;
+  #spec: JobSpec | undefined;
   #waiting: DeferredAnswer[] = [];
   #world: DeviceWorld | undefined;
 
   constructor() {
     this.handlers = {
       read: (_: unknown, context: DeviceContext): unknown => {
-        if (this.#posting !== undefined) return this.#posting;
+        if (this.#spec !== undefined) return this.#spec;
         this.#waiting.push(context.defer());
         return undefined;
       },
@@ -45,13 +45,13 @@ export class JobBoard implements Device {
 
   /** Makes booting machines wait for the next job. */
   withdraw(): void {
-    this.#posting = undefined;
+    this.#spec = undefined;
   }
 
-  post(posting: JobSpec, seen: JobPosted): void {
-    this.#posting = posting;
+  post(spec: JobSpec, seen: JobPosted): void {
+    this.#spec = spec;
     this.#world?.observe(seen);
-    for (const answer of this.#waiting) answer.answer(posting);
+    for (const answer of this.#waiting) answer.answer(spec);
     this.#waiting = [];
   }
 }

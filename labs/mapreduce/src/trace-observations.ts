@@ -31,7 +31,7 @@ type Port = Readonly<Record<string, (args: never) => Promise<unknown>>>;
 export function withTraceObservations(
   context: BootContext<MapReduceObservation>,
 ): BootContext<MapReduceObservation> {
-  const peek = context.peek as ((seen: MapReduceObservation | TraceObservation) => void) | undefined;
+  const peek = context.peek as ((observation: MapReduceObservation | TraceObservation) => void) | undefined;
   if (peek === undefined) return context;
   const { board, local, shared } = context.deps as Readonly<Record<string, Port>>;
   const read = (args: never): Promise<unknown> | undefined => {

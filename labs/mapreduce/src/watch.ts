@@ -48,36 +48,36 @@ export class Watch implements Judge<MapReduceObservation> {
   /** Each machine's last call of map or reduce. */
   readonly lastCalls = new Map<NodeId, MapCall>();
 
-  observe(seen: MapReduceObservation, { node = '', atMs }: Moment): undefined {
-    switch (seen.kind) {
+  observe(observation: MapReduceObservation, { node = '', atMs }: Moment): undefined {
+    switch (observation.kind) {
       case 'job-posted':
         return this.#reset();
       case 'mapping':
-        return this.#mapping(seen, this.#called(node, atMs));
+        return this.#mapping(observation, this.#called(node, atMs));
       case 'mapped':
-        this.unfinished.delete(`map ${seen.path} ${seen.line}`);
+        this.unfinished.delete(`map ${observation.path} ${observation.line}`);
         this.mapping.delete(node);
         this.sources.add(node);
         return undefined;
       case 'reducing':
-        this.reduced.set(seen.key, (this.reduced.get(seen.key) ?? 0) + 1);
-        this.unfinished.set(`reduce ${seen.key}`, {
+        this.reduced.set(observation.key, (this.reduced.get(observation.key) ?? 0) + 1);
+        this.unfinished.set(`reduce ${observation.key}`, {
           ...this.#called(node, atMs),
-          of: seen.key,
-          item: seen.key,
+          of: observation.key,
+          item: observation.key,
         });
         this.reducing.add(node);
         this.mostReducing = Math.max(this.mostReducing, this.reducing.size);
         return undefined;
       case 'reduced':
-        this.unfinished.delete(`reduce ${seen.key}`);
+        this.unfinished.delete(`reduce ${observation.key}`);
         this.reducing.delete(node);
         return undefined;
       case 'progressed':
-        if (seen.progress.map.running > seen.progress.workers) this.hasHeldSeveralTasks = true;
+        if (observation.progress.map.running > observation.progress.workers) this.hasHeldSeveralTasks = true;
         return undefined;
       case 'file-changed':
-        if (seen.how === 'rename') this.committed.add(seen.path);
+        if (observation.how === 'rename') this.committed.add(observation.path);
         return undefined;
       default:
         return undefined;

@@ -14,8 +14,8 @@ type Row = readonly [node: string, seen: MapReduceObservation, boot?: number];
 
 /** The judge's first verdict on these observations. */
 function verdictOf(judge: Judge<MapReduceObservation>, rows: readonly Row[]): Violation | undefined {
-  for (const [sequence, [node, seen, boot = 1]] of rows.entries()) {
-    const violation = judge.observe(seen, { node, boot, atMs: sequence, sequence });
+  for (const [sequence, [node, observation, boot = 1]] of rows.entries()) {
+    const violation = judge.observe(observation, { node, boot, atMs: sequence, sequence });
     if (violation !== undefined) return violation;
   }
   return undefined;
@@ -50,7 +50,7 @@ function file(by: string, how: FileChanged['how'], part: number, content?: strin
 const done = (total: number) => ({ total, done: total, running: 0, backups: 0, attempts: total });
 
 function progress(state: JobProgress['state'], more: Partial<JobProgress> = {}, boot = 1): Row {
-  const said: JobProgress = {
+  const reported: JobProgress = {
     state,
     map: done(1),
     reduce: done(2),
@@ -60,7 +60,7 @@ function progress(state: JobProgress['state'], more: Partial<JobProgress> = {}, 
     workers: 1,
     ...more,
   };
-  return ['c', { kind: 'progressed', progress: said }, boot];
+  return ['c', { kind: 'progressed', progress: reported }, boot];
 }
 
 describe('the shape of a progress', () => {

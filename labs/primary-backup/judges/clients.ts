@@ -10,12 +10,13 @@ export function clients(): Judge<PrimaryBackupObservation> {
   return linearizable(kv, historyEventOf);
 }
 
-function historyEventOf(seen: PrimaryBackupObservation): HistoryEvent<KvInput, KvOutput> | undefined {
-  if (seen.kind === 'called') {
-    const { client, number, key, value } = seen;
-    const input: KvInput = seen.operation === 'get' ? { op: 'get', key } : { op: seen.operation, key, value };
+function historyEventOf(observation: PrimaryBackupObservation): HistoryEvent<KvInput, KvOutput> | undefined {
+  if (observation.kind === 'called') {
+    const { client, number, key, value } = observation;
+    const input: KvInput =
+      observation.operation === 'get' ? { op: 'get', key } : { op: observation.operation, key, value };
     return { kind: 'call', id: `${client}.${number}`, client: `client ${client}`, input };
   }
-  if (seen.kind !== 'answered') return undefined;
-  return { kind: 'return', id: `${seen.client}.${seen.number}`, output: seen.value };
+  if (observation.kind !== 'answered') return undefined;
+  return { kind: 'return', id: `${observation.client}.${observation.number}`, output: observation.value };
 }

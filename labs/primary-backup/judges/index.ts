@@ -9,7 +9,7 @@ import { Witness } from './witness.ts';
 /** Reports breaches of the contract that no other judge covers. */
 const contract: Judge<PrimaryBackupObservation> = {
   property: 'contract' satisfies Property,
-  observe: (seen) => (seen.kind === 'misused' ? misused(seen.what) : undefined),
+  observe: (observation) => (observation.kind === 'misused' ? misused(observation.what) : undefined),
 };
 
 /** Creates an advisory judge that reports an input for a halted guest, or a repeated disk completion. */
@@ -17,9 +17,9 @@ function rejectedInputs(witness: Witness): Judge<PrimaryBackupObservation> {
   return {
     property: 'genuine inputs' satisfies Property,
     advisory: true,
-    observe(seen, { node = '' }) {
-      if (seen.kind !== 'rejected') return undefined;
-      const { input, id, haltedAt: at } = seen;
+    observe(observation, { node = '' }) {
+      if (observation.kind !== 'rejected') return undefined;
+      const { input, id, haltedAt: at } = observation;
       if (at !== undefined) return broken('genuine inputs/halted', { node, input, at });
       return input === 'disk' ? witness.repeatedCompletion(node, id) : undefined;
     },
@@ -35,12 +35,12 @@ function spinning(): Judge<PrimaryBackupObservation> {
   return {
     property: 'availability' satisfies Property,
     advisory: true,
-    observe(seen, { node = '', atMs }) {
-      if (seen.kind !== 'ran' && seen.kind !== 'input') return undefined;
-      runs = seen.kind === 'ran' && atMs === lastMs ? runs + 1 : 0;
+    observe(observation, { node = '', atMs }) {
+      if (observation.kind !== 'ran' && observation.kind !== 'input') return undefined;
+      runs = observation.kind === 'ran' && atMs === lastMs ? runs + 1 : 0;
       lastMs = atMs;
       if (runs !== EMPTY_RUNS) return undefined;
-      return broken('availability/spinning', { node, runs, at: seen.count }, { kind: 'liveness' });
+      return broken('availability/spinning', { node, runs, at: observation.count }, { kind: 'liveness' });
     },
   };
 }

@@ -67,23 +67,23 @@ export function outputRule({
 
   return {
     property,
-    observe(seen, moment) {
-      if (seen.kind === 'won') bind(undefined);
-      if (seen.kind === 'has-backup') bind(seen);
-      const node = 'server' in seen ? seen.server : moment.node;
-      const boot = 'server' in seen ? seen.boot : moment.boot;
+    observe(observation, moment) {
+      if (observation.kind === 'won') bind(undefined);
+      if (observation.kind === 'has-backup') bind(observation);
+      const node = 'server' in observation ? observation.server : moment.node;
+      const boot = 'server' in observation ? observation.boot : moment.boot;
       if (node === undefined || node !== bound?.server || boot !== bound.boot) return undefined;
-      if (seen.kind === 'delivered') {
-        delivered.getOrInsert(seen.packet, []).push({ mark: past.mark(node), atMs: moment.atMs });
-      } else if (seen.kind === 'input' && seen.input.kind === 'packet') {
-        latest = delivered.get(seen.input.packet.toHex())?.shift() ?? latest;
-      } else if (seen.kind === 'output-made' && latest !== undefined) {
-        causes.packet.set(seen.number, latest);
-      } else if (seen.kind === 'request-made' && latest !== undefined) {
-        causes.write.set(seen.request.id, latest);
+      if (observation.kind === 'delivered') {
+        delivered.getOrInsert(observation.packet, []).push({ mark: past.mark(node), atMs: moment.atMs });
+      } else if (observation.kind === 'input' && observation.input.kind === 'packet') {
+        latest = delivered.get(observation.input.packet.toHex())?.shift() ?? latest;
+      } else if (observation.kind === 'output-made' && latest !== undefined) {
+        causes.packet.set(observation.number, latest);
+      } else if (observation.kind === 'request-made' && latest !== undefined) {
+        causes.write.set(observation.request.id, latest);
       }
-      if (seen.kind === 'write-begun') return left('write', seen.id, moment);
-      return seen.kind === 'sent' ? left('packet', seen.number, moment) : undefined;
+      if (observation.kind === 'write-begun') return left('write', observation.id, moment);
+      return observation.kind === 'sent' ? left('packet', observation.number, moment) : undefined;
     },
   };
 }

@@ -68,22 +68,24 @@ export class Witness implements Judge<PrimaryBackupObservation> {
     this.#winners = new Map([[1, this.#first]]);
   }
 
-  observe(seen: PrimaryBackupObservation, moment: Moment): Violation | undefined {
+  observe(observation: PrimaryBackupObservation, moment: Moment): Violation | undefined {
     const id = `${moment.node ?? ''}.${moment.boot}`;
-    if (seen.kind === 'machine-on') {
-      const machine = new MachineRecord(id, seen);
+    if (observation.kind === 'machine-on') {
+      const machine = new MachineRecord(id, observation);
       machine.model = this.#machines.get(this.#first);
       this.#machines.set(id, machine);
       if (id === this.#first) this.#goesLive(machine, moment);
       return undefined;
     }
-    if (seen.kind === 'held-up') {
-      const successor = this.#machines.get(`${seen.server}.${seen.boot}`);
-      if (successor !== undefined) successor.heldUpMs += seen.ms;
+    if (observation.kind === 'held-up') {
+      const successor = this.#machines.get(`${observation.server}.${observation.boot}`);
+      if (successor !== undefined) successor.heldUpMs += observation.ms;
       return undefined;
     }
     const machine = this.#machines.get(id);
-    return machine === undefined ? this.#deviceSeen(seen, moment) : this.#machineSeen(machine, seen, moment);
+    return machine === undefined
+      ? this.#deviceSeen(observation, moment)
+      : this.#machineSeen(machine, observation, moment);
   }
 
   /** The machines of all boots so far. */
@@ -96,28 +98,28 @@ export class Witness implements Judge<PrimaryBackupObservation> {
     return this.#live?.node === node ? this.#inputs.repeatedCompletion(this.#live, id) : undefined;
   }
 
-  #deviceSeen(seen: PrimaryBackupObservation, moment: Moment): Violation | undefined {
-    if (seen.kind === 'gave-up') this.#lostMs = seen.soundUntilMs ?? 0;
-    if (seen.kind === 'takeover-delayed') this.#delayedMs = seen.ms;
-    const id = 'server' in seen ? `${seen.server}.${seen.boot}` : '';
+  #deviceSeen(observation: PrimaryBackupObservation, moment: Moment): Violation | undefined {
+    if (observation.kind === 'gave-up') this.#lostMs = observation.soundUntilMs ?? 0;
+    if (observation.kind === 'takeover-delayed') this.#delayedMs = observation.ms;
+    const id = 'server' in observation ? `${observation.server}.${observation.boot}` : '';
     const machine = this.#machines.get(id);
     if (machine === undefined) return undefined;
-    switch (seen.kind) {
+    switch (observation.kind) {
       case 'delivered':
-        this.#inputs.delivered(id, seen.packet);
+        this.#inputs.delivered(id, observation.packet);
         return undefined;
       case 'disk-done':
-        return this.#diskDone(machine, seen, moment);
+        return this.#diskDone(machine, observation, moment);
       case 'won':
-        this.#winners.set(seen.epoch, id);
+        this.#winners.set(observation.epoch, id);
         if (machine !== this.#live) this.#goesLive(machine, moment);
         for (const any of this.#machines.values()) any.heldUpMs = 0;
         return undefined;
       case 'announced':
-        if (this.#winners.get(seen.epoch) === id) return undefined;
-        return broken('one primary/address', { node: machine.node, epoch: seen.epoch });
+        if (this.#winners.get(observation.epoch) === id) return undefined;
+        return broken('one primary/address', { node: machine.node, epoch: observation.epoch });
       case 'sent':
-        return this.#sent(machine, seen, moment);
+        return this.#sent(machine, observation, moment);
       default:
         return undefined;
     }
@@ -125,38 +127,38 @@ export class Witness implements Judge<PrimaryBackupObservation> {
 
   #machineSeen(
     machine: MachineRecord,
-    seen: PrimaryBackupObservation,
+    observation: PrimaryBackupObservation,
     moment: Moment,
   ): Violation | undefined {
-    switch (seen.kind) {
+    switch (observation.kind) {
       case 'drawn':
-        this.#inputs.drawn(machine.id, seen.word);
+        this.#inputs.drawn(machine.id, observation.word);
         return undefined;
       case 'input':
-        return this.#input(machine, machine.add(seen, moment.atMs), moment);
+        return this.#input(machine, machine.add(observation, moment.atMs), moment);
       case 'output-made':
-        machine.madeAtMs.set(seen.number, moment.atMs);
-        return this.#made(machine, seen.number, seen.packet);
+        machine.madeAtMs.set(observation.number, moment.atMs);
+        return this.#made(machine, observation.number, observation.packet);
       case 'request-made':
-        machine.requests.set(seen.request.id, {
-          request: seen.request,
-          key: requestKey(seen.request),
+        machine.requests.set(observation.request.id, {
+          request: observation.request,
+          key: requestKey(observation.request),
           madeAtMs: moment.atMs,
         });
-        return this.#requested(machine, seen.request.id);
+        return this.#requested(machine, observation.request.id);
       case 'timer-armed':
-        machine.armed(seen.count, moment.atMs + seen.delayUs / 1000);
+        machine.armed(observation.count, moment.atMs + observation.delayUs / 1000);
         return undefined;
       case 'ran':
-        machine.count = seen.count;
+        machine.count = observation.count;
         return this.#lag(machine);
       case 'checkpoint':
-        return checkpoint(machine, seen.count, seen.hash);
+        return checkpoint(machine, observation.count, observation.hash);
       case 'saved':
-        this.#saved.set(seen.hash, machine.save(seen, moment.atMs));
+        this.#saved.set(observation.hash, machine.save(observation, moment.atMs));
         return undefined;
       case 'restored':
-        return this.#restored(machine, seen, moment);
+        return this.#restored(machine, observation, moment);
       default:
         return undefined;
     }

@@ -187,8 +187,8 @@ describe('a backup that diverges', () => {
   });
 
   it('is traced to the copy if the missing input came before the restore', () => {
-    const said = explain(divergence, diverges('n3'), ...log, copy(5, 15), inject('n3', 30, 200, word(2)));
-    expect(said).toMatch(/n1 took a snapshot[^]*n3 restored[^]*every input after its snapshot/);
+    const text = explain(divergence, diverges('n3'), ...log, copy(5, 15), inject('n3', 30, 200, word(2)));
+    expect(text).toMatch(/n1 took a snapshot[^]*n3 restored[^]*every input after its snapshot/);
   });
 });
 

@@ -24,10 +24,10 @@ export class Servers {
     return new Server(this, name, boot, guest);
   }
 
-  see(seen: PrimaryBackupObservation, node?: string, boot = 1): void {
+  see(observation: PrimaryBackupObservation, node?: string, boot = 1): void {
     this.#sequence++;
     const moment = { node, boot, atMs: this.atMs, sequence: this.#sequence };
-    this.violation ??= this.witness.observe(seen, moment);
+    this.violation ??= this.witness.observe(observation, moment);
   }
 
   won(server: string, epoch: number, boot = 1): void {
@@ -65,8 +65,8 @@ export class Server {
     return this.#machine.instructionCount;
   }
 
-  see(seen: PrimaryBackupObservation): void {
-    this.#servers.see(seen, this.#name, this.#boot);
+  see(observation: PrimaryBackupObservation): void {
+    this.#servers.see(observation, this.#name, this.#boot);
   }
 
   /** The switch hands it a packet. */

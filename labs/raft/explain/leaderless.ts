@@ -94,7 +94,7 @@ function describeTurnover(run: LogRun, nodes: readonly NodeId[], deposed: readon
     wrong: { title: 'no lasting leader', at: end },
   };
 
-  // If another server had already started a later term, the leader was right to step down. That server needs a look.
+  // If another server had already started a later term, the leader was right to step down. We check that server.
   const rival = firstRoleAfterTerm(run, nodes, won.term);
   if (rival === undefined || rival.atMs >= end.atMs) return [turnover];
   const { summary, evidence = [] } = describeNewTerm(run, rival);

@@ -99,7 +99,7 @@ const LEADER = status('n1', 100, 1, true);
 describe('a cluster without a leader', () => {
   it('is reported from the last fault on, with the refused votes and without the laggard', () => {
     const refused = ask('n2', 'n3', 5_000, { Term: 9 }, { VoteGranted: false });
-    const said = explain(
+    const text = explain(
       BEHIND,
       LEADER,
       write('n3', 200, 'a#1'),
@@ -107,9 +107,9 @@ describe('a cluster without a leader', () => {
       status('n2', 5_000, 9),
       refused,
     );
-    expect(said).toMatch(/^\[no leader\] A connected majority elected no leader for 5000.0 ms/);
-    expect(said).toContain('n2 sent ask {Term: 9}: n3 replied {VoteGranted: false}');
-    expect(said).not.toContain('index 1');
+    expect(text).toMatch(/^\[no leader\] A connected majority elected no leader for 5000.0 ms/);
+    expect(text).toContain('n2 sent ask {Term: 9}: n3 replied {VoteGranted: false}');
+    expect(text).not.toContain('index 1');
   });
 
   it("doesn't open the report of a wait that no election could have ended", () => {
@@ -123,9 +123,9 @@ describe('a cluster without a leader', () => {
       ask('n2', 'n1', 5_000, { after: 1 }, 'one'),
       ask('n2', 'n3', 5_000, { after: 3 }, 'three'),
     ];
-    const said = explain(STALL, status('n2', 5_000, 9), ...calls);
-    expect(said).toContain('n2 sent ask {after: 1}: n1 replied "one".');
-    expect(said).toContain('n2 sent ask {after: 3}: n3 replied "three".');
+    const text = explain(STALL, status('n2', 5_000, 9), ...calls);
+    expect(text).toContain('n2 sent ask {after: 1}: n1 replied "one".');
+    expect(text).toContain('n2 sent ask {after: 3}: n3 replied "three".');
   });
 
   it.each([
@@ -159,8 +159,8 @@ describe('a server that is behind', () => {
     [2_000, true],
     [5_900, false],
   ])('and learned of the commit at %d ms is blamed for not applying: %s', (atMs, isBlamed) => {
-    const said = explain(BEHIND, LEADER, state('n2', atMs, { commitIndex: 1, lastIndex: 1 }));
-    expect(said.startsWith('[committed entry not applied]')).toBe(isBlamed);
+    const text = explain(BEHIND, LEADER, state('n2', atMs, { commitIndex: 1, lastIndex: 1 }));
+    expect(text.startsWith('[committed entry not applied]')).toBe(isBlamed);
   });
 
   it('is shown with a number that only counts down, whatever its name', () => {
@@ -178,8 +178,8 @@ describe('a server that is behind', () => {
       write('n2', 200, 'a#1'),
       status('n2', 300, 1, false, 1),
     ];
-    const said = explain(BEHIND, LEADER, ...before, crash('n2', 500), boot('n2', 600), state('n2', 601, {}));
-    expect(said).toMatch(/n2 wrote "log" = "a#1".* n2 restarted with lastIndex 0 instead of 1/);
+    const text = explain(BEHIND, LEADER, ...before, crash('n2', 500), boot('n2', 600), state('n2', 601, {}));
+    expect(text).toMatch(/n2 wrote "log" = "a#1".* n2 restarted with lastIndex 0 instead of 1/);
   });
 });
 
@@ -204,9 +204,9 @@ describe('a lost entry', () => {
   });
 
   it('is traced to the election of a leader without it, and not to the writes that followed', () => {
-    const said = explain(lead, ...stored, ...election, write('n3', 4_000, 'b#2'));
-    expect(said).toContain('n2 received a#1 in the replies from n3, but became leader without it.');
-    expect(said).not.toContain('dropped');
+    const text = explain(lead, ...stored, ...election, write('n3', 4_000, 'b#2'));
+    expect(text).toContain('n2 received a#1 in the replies from n3, but became leader without it.');
+    expect(text).not.toContain('dropped');
   });
 
   it('is traced to a write that dropped it before the election', () => {
@@ -218,8 +218,8 @@ describe('a lost entry', () => {
 
 it('names the successor of a leader that served a stale read, and its last majority', () => {
   const lead = { kind: 'stale read', node: 'n1', sinceMs: 5_000 };
-  const said = explain(lead, LEADER, ask('n1', 'n3', 1_000, {}, {}), status('n2', 2_000, 2, true));
-  expect(said).toMatch(/n2 had won term 2 at 2000.0 ms\. .* sent 4000.0 ms before the read/);
+  const text = explain(lead, LEADER, ask('n1', 'n3', 1_000, {}, {}), status('n2', 2_000, 2, true));
+  expect(text).toMatch(/n2 had won term 2 at 2000.0 ms\. .* sent 4000.0 ms before the read/);
 });
 
 it.each([
@@ -228,8 +228,8 @@ it.each([
   [false, false, false],
 ])('a server whose replies are %s and %s is said to have backed two winners: %s', (first, ok, isNamed) => {
   const lead = { kind: 'rivals', winners: [at('n1', 110), at('n2', 6_000)] };
-  const said = explain(lead, ask('n1', 'n3', 100, {}, { ok: first }), ask('n2', 'n3', 5_990, {}, { ok }));
-  expect(said.includes('n3 gave both winners of the same term the same kind of reply')).toBe(isNamed);
+  const text = explain(lead, ask('n1', 'n3', 100, {}, { ok: first }), ask('n2', 'n3', 5_990, {}, { ok }));
+  expect(text.includes('n3 gave both winners of the same term the same kind of reply')).toBe(isNamed);
 });
 
 it.each([

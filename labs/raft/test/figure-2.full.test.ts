@@ -43,9 +43,9 @@ async function findingsOf(built: BuildOutcome, tests: readonly string[]): Promis
   const recorded = await runJob({ ...job, runs, record: true, inspect: true }, () => undefined, { keeper });
   expect(recorded.rows.map(({ verdict }) => verdict.status)).toEqual(tests.map(() => 'fail'));
   return recorded.rows.flatMap(({ test: id, verdict }) => {
-    const told =
+    const sentence =
       verdict.status === 'fail' ? [verdict.explanation, ...(verdict.explanation?.details ?? [])] : [];
-    return told.flatMap((one) =>
+    return sentence.flatMap((one) =>
       /figure-2\/|no explanation/.test(JSON.stringify(one ?? '')) ? [`${id}: ${one?.message}`] : [],
     );
   });

@@ -24,7 +24,7 @@ export interface Design {
   /** Lists the calls that changed the configuration last. */
   explainConfiguration(store: StoreRun): Finding;
   /** Shows why a shard's last move may be unfinished. */
-  explainUnfinished(store: StoreRun, story: ShardHistory): Finding[];
+  explainUnfinished(store: StoreRun, history: ShardHistory): Finding[];
 }
 
 /** Returns this lab's design, in which controllers keep the configurations in a store. */

@@ -13,8 +13,8 @@ const LATE = ['ctl1', 'ctl2', 'ctl3'];
  * Stops a controller before each of a move's first three calls to groups. They resume once the shard has moved, or has
  * come back.
  */
-async function moveWithLateControllers(scene: MoveContext<Controller>, comesBack: boolean): Promise<void> {
-  const { cluster, world, admin, load, shard, key } = scene;
+async function moveWithLateControllers(context: MoveContext<Controller>, comesBack: boolean): Promise<void> {
+  const { cluster, world, admin, load, shard, key } = context;
   const [first, before] = [await Controller.on(cluster, 'ctl1'), await admin.query()];
   const [next, owner = 0] = [toggled(before, 2, [shard]), before.shards[shard]];
   const [late, readers] = [[first], [await load.reader(key)]];
@@ -26,8 +26,8 @@ async function moveWithLateControllers(scene: MoveContext<Controller>, comesBack
     await controller.allow(0);
     await controller.stopAtMove(await controller.begin({ method: 'recover' }), moves);
   };
-  await writeBehindMove(scene, owner, () => recover(comesBack ? 2 : 1));
-  await restartFromSnapshots(scene, world.draw.chance(0.5) ? [owner] : scene.gids);
+  await writeBehindMove(context, owner, () => recover(comesBack ? 2 : 1));
+  await restartFromSnapshots(context, world.draw.chance(0.5) ? [owner] : context.gids);
   // If a thawed shard has accepted the write, its clerk may only have got an unknown outcome.
   await load.begin(cluster.caller('c1'), { op: 'get', key });
   await world.sleep(MOMENT_MS);
@@ -37,14 +37,14 @@ async function moveWithLateControllers(scene: MoveContext<Controller>, comesBack
   readers.push(await load.reader(key));
   if (comesBack) {
     const reader = await load.reader(key);
-    await withoutLeaders(scene, async () => {
+    await withoutLeaders(context, async () => {
       await successor.changeTo(toggled(next, 2, [shard]));
       await load.update([key]);
     });
     await load.get(reader, key);
   }
   await load.update([key]);
-  await restartFromSnapshots(scene);
+  await restartFromSnapshots(context);
   for (const controller of world.draw.sample(late, late.length)) {
     world.note(say('resumes', { node: controller.caller.node }));
     await controller.allow(Infinity);

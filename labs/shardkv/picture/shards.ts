@@ -136,17 +136,22 @@ export class Shards {
     return this.topology.groups.find(({ servers }) => servers.includes(node ?? ''));
   }
 
-  #observe(node: NodeId, seen: PictureObservation): boolean {
-    if (seen.kind === 'status') this.leaders[seen.isLeader ? 'add' : 'delete'](node);
-    else if (seen.kind === 'called') {
-      this.open.set(seen.id, { client: node, input: seen.input, locks: new Map(), indexes: new Map() });
-      this.keys.call(seen.input);
-      if (seen.input.op !== 'get') this.writes++;
-    } else if (seen.kind === 'asked') this.changes.set(seen.id, seen.input);
-    else if (seen.kind === 'told') this.#change(seen);
+  #observe(node: NodeId, observation: PictureObservation): boolean {
+    if (observation.kind === 'status') this.leaders[observation.isLeader ? 'add' : 'delete'](node);
+    else if (observation.kind === 'called') {
+      this.open.set(observation.id, {
+        client: node,
+        input: observation.input,
+        locks: new Map(),
+        indexes: new Map(),
+      });
+      this.keys.call(observation.input);
+      if (observation.input.op !== 'get') this.writes++;
+    } else if (observation.kind === 'asked') this.changes.set(observation.id, observation.input);
+    else if (observation.kind === 'told') this.#change(observation);
     else {
-      if (seen.kind === 'started' && this.topology.clients.includes(this.#senders.get(node) ?? ''))
-        this.#requests.add(`${this.#groupOf(node)?.id} ${seen.index}`);
+      if (observation.kind === 'started' && this.topology.clients.includes(this.#senders.get(node) ?? ''))
+        this.#requests.add(`${this.#groupOf(node)?.id} ${observation.index}`);
       return false;
     }
     return true;

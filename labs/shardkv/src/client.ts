@@ -51,8 +51,8 @@ export class Client extends ClientMachine {
 
   /** Describes a pending operation of a clerk or an administrator, if there is one. */
   get awaited(): string | Sentence | undefined {
-    const [administration] = this.#administrations.values();
-    return administration === undefined ? this.#recorder.awaited : describe(administration);
+    const [request] = this.#administrations.values();
+    return request === undefined ? this.#recorder.awaited : describe(request);
   }
 
   /** Creates another clerk on this machine. */

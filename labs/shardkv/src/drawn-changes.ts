@@ -18,9 +18,9 @@ export interface ManagedGroups {
  * Changes the configuration until the machine is stopped, pausing up to `restMs` between changes. At the end, all of
  * the administrator's groups join.
  */
-export function drawnChanges(charge: ManagedGroups, seed: number, restMs: number): Task {
+export function drawnChanges(managed: ManagedGroups, seed: number, restMs: number): Task {
   return async (machine) => {
-    const changes = new Changes(machine.makeAdministrator(), charge, new Lcg(seed));
+    const changes = new Changes(machine.makeAdministrator(), managed, new Lcg(seed));
     await changes.begin();
     while (!machine.isStopping) await changes.next(() => machine.sleep(changes.below(restMs * 10) / 10));
     await changes.end();
@@ -29,15 +29,15 @@ export function drawnChanges(charge: ManagedGroups, seed: number, restMs: number
 
 class Changes {
   readonly #administrator: RecordedAdministrator;
-  readonly #charge: ManagedGroups;
+  readonly #managed: ManagedGroups;
   readonly #random: Lcg;
   readonly #joined = new Set<GroupId>();
   /** The highest configuration number that this administrator has seen. */
   #latest = 0;
 
-  constructor(administrator: RecordedAdministrator, charge: ManagedGroups, random: Lcg) {
+  constructor(administrator: RecordedAdministrator, managed: ManagedGroups, random: Lcg) {
     this.#administrator = administrator;
-    this.#charge = charge;
+    this.#managed = managed;
     this.#random = random;
   }
 
@@ -46,11 +46,11 @@ class Changes {
   }
 
   async begin(): Promise<void> {
-    if (this.#charge.isLasting) await this.#join(this.#charge.groups.slice(0, 1));
+    if (this.#managed.isLasting) await this.#join(this.#managed.groups.slice(0, 1));
   }
 
   end(): Promise<void> {
-    return this.#join(this.#charge.groups);
+    return this.#join(this.#managed.groups);
   }
 
   /** Makes one change, or several at once, and pauses. The pause may end before the change does. */
@@ -62,7 +62,7 @@ class Changes {
   }
 
   async #change(): Promise<void> {
-    const { groups, isLasting } = this.#charge;
+    const { groups, isLasting } = this.#managed;
     const choice = this.below(9);
     if (choice === 0) return this.#query();
     const missing = groups.filter((group) => !this.#joined.has(group));
@@ -86,7 +86,7 @@ class Changes {
     const missing = groups.filter((group) => !this.#joined.has(group));
     if (missing.length === 0) return;
     const joining = this.#inChanges(missing).map((some) =>
-      this.#administrator.join(this.#charge.serversOf(some)),
+      this.#administrator.join(this.#managed.serversOf(some)),
     );
     this.#told(...(await Promise.all(joining)));
     for (const group of missing) this.#joined.add(group);
@@ -107,6 +107,6 @@ class Changes {
 
   #told(...numbers: readonly number[]): void {
     this.#latest = Math.max(this.#latest, ...numbers);
-    this.#charge.onLatest?.(this.#latest);
+    this.#managed.onLatest?.(this.#latest);
   }
 }

@@ -22,10 +22,10 @@ export async function beginDrawnTransactions(
   seeds: readonly number[],
   load: DrawnTransactions,
 ): Promise<StartedTask[]> {
-  const begun: StartedTask[] = [];
+  const started: StartedTask[] = [];
   for (const [place, client] of cluster.clients.entries())
-    begun.push(await cluster.begin(client, 'transactions', task(cluster, seeds[place] ?? place, load)));
-  return begun;
+    started.push(await cluster.begin(client, 'transactions', task(cluster, seeds[place] ?? place, load)));
+  return started;
 }
 
 function task(cluster: Cluster, seed: number, { keys, restMs }: DrawnTransactions): Task {

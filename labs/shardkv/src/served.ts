@@ -45,8 +45,8 @@ export async function expectServed(
   await cluster.ended(answered, why, withinMs);
   if (open.length > 0) await cluster.sleep(QUIET_MS);
   const wrong = othersThan(served).filter((_, place) => {
-    const begun = open[place];
-    return begun !== undefined && cluster.hasEnded(begun);
+    const started = open[place];
+    return started !== undefined && cluster.hasEnded(started);
   });
   if (wrong.length > 0) {
     cluster.world.fail(broken('only the owner serves/others', { shards: wrong, why: textOf(why) }));

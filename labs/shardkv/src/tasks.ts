@@ -88,7 +88,7 @@ export async function beginLoads(
   seeds: readonly number[],
   { keys = ONE_OF_EACH, restMs = 40, width = 1, hasReaders = false, visits = 0 }: LoadOptions = {},
 ): Promise<StartedTask[]> {
-  const begun: StartedTask[] = [];
+  const started: StartedTask[] = [];
   for (const [place, client] of cluster.clients.entries()) {
     const seed = seeds[place] ?? place;
     const stay: Task = async (machine) => {
@@ -97,9 +97,9 @@ export async function beginLoads(
     };
     const task = visits > 0 ? visitors(cluster, seed, { keys, restMs, visits }) : stay;
     const isReader = hasReaders && place % 2 === 0;
-    begun.push(await cluster.begin(client, 'a load', isReader ? readers(keys, seed, restMs) : task));
+    started.push(await cluster.begin(client, 'a load', isReader ? readers(keys, seed, restMs) : task));
   }
-  return begun;
+  return started;
 }
 
 /** Keeps a clerk for a later task on the same machine. */

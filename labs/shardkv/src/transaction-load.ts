@@ -71,13 +71,13 @@ export async function beginTransactions(
   seeds: readonly number[],
   load: TransactionLoad,
 ): Promise<StartedTask[]> {
-  const begun: StartedTask[] = [];
+  const started: StartedTask[] = [];
   for (const [place, client] of cluster.clients.entries()) {
-    begun.push(
+    started.push(
       await cluster.begin(client, 'transactions', transactionLoad(cluster, seeds[place] ?? place, load)),
     );
   }
-  return begun;
+  return started;
 }
 
 /** Opens the accounts of the bank tests in one transaction. */

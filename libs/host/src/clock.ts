@@ -18,7 +18,7 @@ const PAUSED_MS = 50;
  * timer is a separate event, so its microtasks finish before the next timer fires.
  */
 export class ProcessClock implements Clock {
-  readonly #life: BootLifetime;
+  readonly #lifetime: BootLifetime;
   readonly #timers = new TimerHeap<PendingTimer>();
   #sequence = 0;
   #wakeUp: { readonly dueMs: number; cancel(): void } | undefined;
@@ -26,8 +26,8 @@ export class ProcessClock implements Clock {
   #caughtUpAtMs = -Infinity;
   #stoppedAtMs: number | undefined;
 
-  constructor(life: BootLifetime) {
-    this.#life = life;
+  constructor(lifetime: BootLifetime) {
+    this.#lifetime = lifetime;
   }
 
   now(): number {
@@ -38,7 +38,7 @@ export class ProcessClock implements Clock {
     if (typeof run !== 'function') throw new TypeError('after() needs a function to call');
     if (typeof ms !== 'number' || Number.isNaN(ms))
       throw new TypeError(`after() needs a number of milliseconds, not ${String(ms)}`);
-    if (!this.#life.isAlive) return Object.freeze({ cancel: ignore });
+    if (!this.#lifetime.isAlive) return Object.freeze({ cancel: ignore });
     const timer = new PendingTimer(this.now() + Math.max(0, ms), this.#sequence++, run);
     this.#timers.push(timer);
     this.#setWakeUp();

@@ -52,11 +52,11 @@ export class LogLines {
   }
 
   /** The logger of one scope. */
-  scope(scope: string, life: BootLifetime): Logger {
+  scope(scope: string, lifetime: BootLifetime): Logger {
     const at =
       (level: Level) =>
       (message: string, data?: unknown): void => {
-        if (life.isAlive) this.write(scope, level, message, data);
+        if (lifetime.isAlive) this.write(scope, level, message, data);
       };
     return { debug: at('debug'), info: at('info'), warn: at('warn') };
   }

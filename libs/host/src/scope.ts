@@ -19,16 +19,16 @@ const SCOPE_NAME = /^[A-Za-z0-9_-]{1,64}$/;
 
 /** Creates the Host for one scope. It is frozen, so that layers on the same node can't modify it. */
 export function makeScope(node: NodeParts, scope: string): Host {
-  const { life, services } = node;
+  const { lifetime, services } = node;
   const clients = new Map<NodeId, object>();
   const host: Host = {
     id: node.id,
-    clock: makeClock(node.clock, life),
+    clock: makeClock(node.clock, lifetime),
     random: Object.freeze(node.random),
-    disk: Object.freeze(makeDisk(node.storage, scope, life)),
-    log: Object.freeze(node.log.scope(scope, life)),
+    disk: Object.freeze(makeDisk(node.storage, scope, lifetime)),
+    log: Object.freeze(node.log.scope(scope, lifetime)),
     serve: (service) => {
-      if (life.isAlive) services.register(scope, service);
+      if (lifetime.isAlive) services.register(scope, service);
     },
     peer: <S extends object>(id: NodeId) =>
       clients.getOrInsertComputed(id, () => makeClient(node, id, scope)) as Client<S>,
@@ -45,11 +45,11 @@ export function makeScope(node: NodeParts, scope: string): Host {
 }
 
 /** Exposes only the clock's public methods. */
-function makeClock(clock: Clock, life: BootLifetime): Clock {
+function makeClock(clock: Clock, lifetime: BootLifetime): Clock {
   const after: Clock['after'] = (ms, run) => {
     if (typeof run !== 'function') return clock.after(ms, run);
     return clock.after(ms, () => {
-      if (life.isAlive) run();
+      if (lifetime.isAlive) run();
     });
   };
   return Object.freeze({

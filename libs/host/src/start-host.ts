@@ -36,16 +36,16 @@ import { makeScope } from './scope.ts';
 export async function startHost(options: HostOptions): Promise<RunningHost> {
   checkOptions(options);
   const limits = { ...DEFAULT_LIMITS, ...options.limits };
-  const life = new BootLifetime();
-  const clock = new ProcessClock(life);
+  const lifetime = new BootLifetime();
+  const clock = new ProcessClock(lifetime);
   const log = new LogLines(options.log ?? process.stderr, options.id, () => clock.now());
-  const ownLog = log.scope('', life);
+  const ownLog = log.scope('', lifetime);
   await mkdir(options.directory, { recursive: true, mode: 0o700 });
   const lock = await lockDirectory(options.directory);
   let storage: Storage | undefined;
   let network: Network | undefined;
   const close = async (): Promise<void> => {
-    life.end();
+    lifetime.end();
     clock.stop();
     try {
       await Promise.all([network?.close(), storage?.close()]);
@@ -62,15 +62,15 @@ export async function startHost(options: HostOptions): Promise<RunningHost> {
       for (const [, , place] of storage.contents.places()) await storage.load(place);
     if (storage.droppedBytes > 0)
       ownLog.info(`dropped ${storage.droppedBytes} bytes of unfinished writes after a crash`);
-    const services = new Services(options.id, (scope) => log.scope(scope, life));
+    const services = new Services(options.id, (scope) => log.scope(scope, lifetime));
     const random = makeRandom();
     const secret = options.secret === undefined ? {} : { secret: new SharedSecret(options.secret) };
     const parts = { self: options.id, clock, limits, log: ownLog, jitter: () => random.uniform(), ...secret };
-    network = new Network(parts, options, services, life);
+    network = new Network(parts, options, services, lifetime);
     const address = await network.listen(options.address);
     const node = {
       id: options.id,
-      life,
+      lifetime,
       clock,
       random: makeRandom(options.seed),
       log,
@@ -85,8 +85,8 @@ export async function startHost(options: HostOptions): Promise<RunningHost> {
       host: makeScope(node, ''),
       address,
       openPart: () => {
-        const part = new BootLifetime(life);
-        return { host: makeScope({ ...node, life: part }, ''), end: () => part.end() };
+        const part = new BootLifetime(lifetime);
+        return { host: makeScope({ ...node, lifetime: part }, ''), end: () => part.end() };
       },
       close: () => (closing ??= close()),
       cutOff: (peers) => reachable.cutOff(peers),

@@ -16,6 +16,6 @@ it.each([
   ],
   ['its last words', `full\nno place left${NODE}`, 'it exited with status 1: no place left'],
   ['nothing', '', 'it exited with status 1'],
-])('a process that ends with %s', (_, output, said) => {
-  expect(describeProcessExit({ status: 1, signal: null, output })).toBe(said);
+])('a process that ends with %s', (_, output, text) => {
+  expect(describeProcessExit({ status: 1, signal: null, output })).toBe(text);
 });

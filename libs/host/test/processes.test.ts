@@ -38,9 +38,9 @@ describe('a child process', () => {
   });
 
   it('that fails exits with status 1, and its parent gets the reason', async () => {
-    const ending = await start({ words: [], fails: true }).ended;
-    expect(ending.status).toBe(1);
-    expect(ending.output).toContain('this child fails');
+    const exit = await start({ words: [], fails: true }).ended;
+    expect(exit.status).toBe(1);
+    expect(exit.output).toContain('this child fails');
   });
 
   it('leaves Ctrl-C to its parent', async () => {

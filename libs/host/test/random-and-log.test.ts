@@ -55,12 +55,12 @@ describe("a node's random numbers", () => {
 describe("a node's log", () => {
   it('has one JSON object per line, with the node, scope, level and both times', () => {
     const sink = new LogSink();
-    const life = new BootLifetime();
+    const lifetime = new BootLifetime();
     const log = new LogLines(sink, 'n1', () => 12.34567);
-    log.scope('raft', life).info('became leader', { term: 3 });
-    log.scope('', life).debug('plain');
-    life.end();
-    log.scope('', life).warn('too late');
+    log.scope('raft', lifetime).info('became leader', { term: 3 });
+    log.scope('', lifetime).debug('plain');
+    lifetime.end();
+    log.scope('', lifetime).warn('too late');
     expect(sink.lines).toEqual([
       {
         time: expect.stringMatching(/^\d{4}-\d\d-\d\dT.*Z$/) as string,

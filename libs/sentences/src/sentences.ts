@@ -82,12 +82,12 @@ export function fill(
   // An empty key would be invisible, unless the sentence quotes it.
   const isKeyHidden = values['key'] === '' && ![words].flat().join('').includes('"{key}"');
   const shown = isKeyHidden ? { ...values, key: '""' } : values;
-  const sayAll = (value: Value, between: string): string =>
-    isSeveral(value) ? value.map((one) => sayAll(one, between)).join(between) : say(value);
+  const formatAll = (value: Value, between: string): string =>
+    isSeveral(value) ? value.map((one) => formatAll(one, between)).join(between) : say(value);
   const parts = partsOf(words);
   let text = parts[0] ?? '';
   for (let i = 1; i < parts.length; i += 3)
-    text += sayAll(shown[parts[i] ?? ''] ?? '', parts[i + 1] ?? '') + (parts[i + 2] ?? '');
+    text += formatAll(shown[parts[i] ?? ''] ?? '', parts[i + 1] ?? '') + (parts[i + 2] ?? '');
   return text;
 }
 

@@ -84,7 +84,7 @@ it("forgets which sandbox layers work when a child doesn't start", async () => {
 it("checks the other user's access to our programs even if the sandbox is cached", { tags: 'ci' }, () => {
   const above = folderOf({});
   const cache = join(above, 'cache');
-  const wallsWith = (mode: number): string[] => {
+  const layersWith = (mode: number): string[] => {
     chmodSync(above, mode);
     const script = "console.log(...(await import('../src/process/sandbox-layers.ts')).sandboxLayers())";
     const printed = execFileSync(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], {
@@ -94,7 +94,7 @@ it("checks the other user's access to our programs even if the sandbox is cached
     });
     return printed.match(/\S+/g) ?? [];
   };
-  const all = wallsWith(0o755);
-  expect(wallsWith(0o700)).toEqual(all.filter((wall) => wall !== 'other-user'));
-  expect(wallsWith(0o755)).toEqual(all);
+  const all = layersWith(0o755);
+  expect(layersWith(0o700)).toEqual(all.filter((wall) => wall !== 'other-user'));
+  expect(layersWith(0o755)).toEqual(all);
 });

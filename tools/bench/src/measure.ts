@@ -15,11 +15,11 @@ export function timed(command: string, onStart?: (pid: number) => void): Promise
       stdio: ['ignore', 'ignore', 'pipe'],
     });
     if (child.pid !== undefined) onStart?.(child.pid);
-    let said = '';
-    child.stderr.on('data', (chunk) => (said += String(chunk)));
+    let text = '';
+    child.stderr.on('data', (chunk) => (text += String(chunk)));
     child.on('close', (status) => {
-      const cost = /cost ([\d.]+) ([\d.]+) ([\d.]+)/.exec(said);
-      if (status !== 0 || cost === null) return reject(new Error(`${command}: status ${status}\n${said}`));
+      const cost = /cost ([\d.]+) ([\d.]+) ([\d.]+)/.exec(text);
+      if (status !== 0 || cost === null) return reject(new Error(`${command}: status ${status}\n${text}`));
       resolve({ wall: Number(cost[1]), cpu: Number(cost[2]) + Number(cost[3]) });
     });
   });

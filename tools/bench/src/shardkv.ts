@@ -10,8 +10,8 @@ import { print } from './measure.ts';
 parseArgs({});
 
 for (const [name, values] of await measureReference('shardkv')) {
-  const told = Object.entries(values).map(
+  const messages = Object.entries(values).map(
     ([what, value]) => `${what}: ${Number(value.toPrecision(3)).toLocaleString('en')}`,
   );
-  print(`${name.padEnd(18)} ${told.join(', ')}`);
+  print(`${name.padEnd(18)} ${messages.join(', ')}`);
 }

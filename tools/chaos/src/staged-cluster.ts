@@ -60,7 +60,7 @@ export class StagedCluster {
     const frontEnds = new Map<NodeId, RedisAddress>();
     let stage: Stage | undefined;
     const { promise: isReady, resolve: begin } = Promise.withResolvers<Stage>();
-    const look = (): void => {
+    const poll = (): void => {
       if (stage?.isWhole === true && frontEnds.size === FRONT_ENDS) begin(stage);
     };
     const command = (...args: string[]): Promise<unknown> => sendCommand(frontEnds.get(FRONT_END), args);
@@ -77,18 +77,18 @@ export class StagedCluster {
         shard: (move) => stage?.moves(move),
         up: (id) => {
           stage?.isUp(id, true);
-          look();
+          poll();
         },
         listening: (port, id) => {
           frontEnds.getOrInsert(id, { host: HOST, port });
-          look();
+          poll();
         },
         leader: (group, leader) => {
           stage?.leads(group, leader);
-          look();
+          poll();
         },
-        died: (id, ending) => {
-          if (ending.signal !== 'SIGKILL') note(`${id} stopped: ${describeProcessExit(ending)}`);
+        died: (id, exit) => {
+          if (exit.signal !== 'SIGKILL') note(`${id} stopped: ${describeProcessExit(exit)}`);
           stage?.isUp(id, false);
         },
       },

@@ -69,7 +69,7 @@ const GROUPS = [
  * Defines the commands and their options. Each command loads its code only when it runs, which keeps `--help` fast.
  */
 export function makeProgram(io: Io, settle: Settle, lacks = lackingCommands()): Command {
-  const say = (text: Text): string => localize(io, text);
+  const translate = (text: Text): string => localize(io, text);
   const program = new Command('lockstep')
     .description(
       "Graded labs in distributed systems, in TypeScript or as MIT's 6.5840 in Go. Test your code, debug a " +
@@ -96,8 +96,8 @@ export function makeProgram(io: Io, settle: Settle, lacks = lackingCommands()): 
           msg`Your course's package has no "${command.name()}", because it needs our solutions.`,
         );
     })
-    .configureHelp(helpIn(say, lacks))
-    .addHelpText('afterAll', ({ command }) => exitHelp(command, say));
+    .configureHelp(helpIn(translate, lacks))
+    .addHelpText('afterAll', ({ command }) => exitHelp(command, translate));
   for (const [heading, commands] of GROUPS) {
     program.commandsGroup(heading);
     for (const add of commands) add(program, io, settle);
@@ -120,12 +120,12 @@ function languageOption(): Option {
 }
 
 /** Translates the titles and descriptions in the help, but not the names of commands and options. */
-function helpIn(say: (text: Text) => string, lacks: readonly string[]): Partial<Help> {
+function helpIn(translate: (text: Text) => string, lacks: readonly string[]): Partial<Help> {
   const help = new Help();
   // Commander's own minimum leaves the options of `test` unwrapped at 60 columns.
   help.minWidthToWrap = 20;
   const describe = (parameter: Option | Argument): string =>
-    say(parameter.description) + say(notesOn(parameter));
+    translate(parameter.description) + translate(notesOn(parameter));
   return {
     displayWidth,
     minWidthToWrap: help.minWidthToWrap,
@@ -136,11 +136,11 @@ function helpIn(say: (text: Text) => string, lacks: readonly string[]): Partial<
       displayWidth(text) === text.length || width < help.minWidthToWrap
         ? help.boxWrap(text, width)
         : wrap(text, width).join('\n'),
-    styleTitle: say,
-    styleOptionText: (text) => (text === '[options]' ? say(text) : text),
-    styleSubcommandText: (text) => (text === '[command]' ? say(text) : text),
-    commandDescription: (command) => say(help.commandDescription(command)),
-    subcommandDescription: (command) => say(help.subcommandDescription(command)),
+    styleTitle: translate,
+    styleOptionText: (text) => (text === '[options]' ? translate(text) : text),
+    styleSubcommandText: (text) => (text === '[command]' ? translate(text) : text),
+    commandDescription: (command) => translate(help.commandDescription(command)),
+    subcommandDescription: (command) => translate(help.subcommandDescription(command)),
     optionDescription: describe,
     argumentDescription: describe,
   };

@@ -14,14 +14,14 @@ const SAMPLES = readdirSync(FIXTURES, { recursive: true, encoding: 'utf8' })
 /** Exports a folder of results, and returns the column of the points. */
 async function exported(options: ExportOptions): Promise<{ points: unknown[]; err: string }> {
   const { io, said } = quietIo();
-  const told: string[] = [];
-  await exportCommand({ ...io, err: (line) => void told.push(line) }, 'csv', options);
+  const messages: string[] = [];
+  await exportCommand({ ...io, err: (line) => void messages.push(line) }, 'csv', options);
   const [header = [], ...rows] = said
     .join('\n')
     .split('\n')
     .map((line) => line.replace(/"[^"]*"/g, '').split(','));
   const cells = rows.map((row) => row[header.indexOf('points')]);
-  return { points: cells.map((cell) => cell && Number(cell)), err: told.join('\n') };
+  return { points: cells.map((cell) => cell && Number(cell)), err: messages.join('\n') };
 }
 
 test.each(SAMPLES)('--as-graded exports each grade that %s has settled', async (path) => {

@@ -190,7 +190,7 @@ describe('a student', () => {
   });
 
   test('sees only the released assignments in the handout', async () => {
-    const setting = { labs, references: [], lacks: [], terms: await termsIn(TERM), say: String };
+    const setting = { labs, references: [], lacks: [], terms: await termsIn(TERM), translate: String };
     const text = unmarked(courseHandout(readFileSync(join(raft.folder, 'README.md'), 'utf8'), raft, setting));
     expect(text.match(/^\| `lab3.*/gm)).toEqual([
       '| `lab3a` | A | 10 | 2026-10-01 12:00 (Europe/Berlin) |',

@@ -224,11 +224,11 @@ describe('lockstep bugs --refresh', () => {
     }
   }
 
-  function silentIo(said: string[]): Io {
+  function silentIo(messages: string[]): Io {
     const keep = (text: string): string => text;
     const colors = new Proxy({}, { get: () => keep }) as Io['colors'];
     return {
-      out: (text) => void said.push(text),
+      out: (text) => void messages.push(text),
       err: () => undefined,
       isLive: false,
       columns: 100,

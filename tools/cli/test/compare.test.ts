@@ -50,8 +50,8 @@ test('PreVote keeps Raft at full speed although one server can only send', { tag
 });
 
 test('a comparison on seven networks announces all its runs, and counts each as it ends', async () => {
-  const shelf = new ReferenceCache(engine, await usableLabs());
-  const bundles = { kv: await shelf.bundle('kv'), logs: [await shelf.bundle('raft')] };
+  const cache = new ReferenceCache(engine, await usableLabs());
+  const bundles = { kv: await cache.bundle('kv'), logs: [await cache.bundle('raft')] };
   const interruption = new AbortController();
   const counted = { planned: 0, done: 0 };
   await measureNetworks(bundles, 3, interruption.signal, {

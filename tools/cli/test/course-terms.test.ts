@@ -42,7 +42,7 @@ const read = readGradingConfig(join(folder, 'grading.yaml'));
 const terms = (await termsOf(read, [raft, kv])).get('raft');
 
 function handout(lab: LabInfo, given?: CourseTerms, references: string[] = [], name = 'README.md'): string {
-  const setting = { labs, references, lacks, terms: given, say: String };
+  const setting = { labs, references, lacks, terms: given, translate: String };
   return unmarked(courseHandout(readFileSync(join(lab.folder, name), 'utf8'), lab, setting));
 }
 
@@ -55,7 +55,7 @@ test.each([
   'In the library: [`vote`](../../libs/raft/src/raft.ts).',
   '库中的实现：[`vote`](../../libs/raft/src/raft.ts)。',
 ])("a course's handout drops the paragraph %s", (link) => {
-  const setting = { labs, references: [], lacks, terms: undefined, say: String };
+  const setting = { labs, references: [], lacks, terms: undefined, translate: String };
   expect(courseHandout(`- Vote.\n\n${link}\n\n</details>\n`, raft, setting)).toBe('- Vote.\n\n</details>\n');
 });
 

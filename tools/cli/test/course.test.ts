@@ -125,7 +125,7 @@ describe('the package for the students of a course', () => {
     ['libs/raft/src/log.ts', 'libs/mine/src/index.ts', 'run-mine contains libs/raft/src/log.ts'],
     ['labs/mine/ours/part.ts', 'labs/mine/ours/index.ts', 'run-mine contains labs/mine/ours/part.ts'],
     ['libs/api/src/host.ts', 'labs/mine/src/ours.ts', 'the reference labs/mine/src/ours.ts'],
-  ])('with %s in a bundle and the reference %s, packing says "%s"', async (source, reference, said) => {
+  ])('with %s in a bundle and the reference %s, packing says "%s"', async (source, reference, text) => {
     const root = makeFolder({
       [reference]: '',
       'dist/programs/run-mine-0123456789abcdef.json': JSON.stringify({ sources: [source] }),
@@ -133,7 +133,7 @@ describe('the package for the students of a course', () => {
       'package.json': JSON.stringify({ ...manifest, files: ['dist/programs', 'labs/*/src/**'] }),
     });
     const lab = { ...makeLab([], 'mine'), reference: join(root, reference) };
-    expect(await packEdition(root, { own: [lab], below: [] }, root).catch(String)).toContain(said);
+    expect(await packEdition(root, { own: [lab], below: [] }, root).catch(String)).toContain(text);
   });
 
   test("explains why it can't run jobs without the MapReduce reference", () => {

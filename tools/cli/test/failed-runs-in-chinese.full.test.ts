@@ -62,13 +62,13 @@ describe.each(Object.entries(BUGS))('of a failed run of %s', (id, bug) => {
   let row: Row;
   let failure: Failure;
   let own: readonly string[];
-  const said: string[] = [];
+  const messages: string[] = [];
   const { io: quiet, said: lines } = quietIo();
   const io: Io = {
     ...quiet,
-    say: (text) => {
+    translate: (text) => {
       const words = translate(text, 'zh-CN');
-      said.push(words);
+      messages.push(words);
       return words;
     },
     page: { tag: 'zh-CN', words: pageWords('zh-CN') },
@@ -86,8 +86,8 @@ describe.each(Object.entries(BUGS))('of a failed run of %s', (id, bug) => {
   test('the terminal says nothing in English', () => {
     showFailure(io, failure, { recorded: row });
     showFailure(io, failure, { recorded: row, rows: 300 });
-    expect(said.length).toBeGreaterThan(20);
-    expect(said.filter((text) => englishIn(text, own) !== undefined)).toEqual([]);
+    expect(messages.length).toBeGreaterThan(20);
+    expect(messages.filter((text) => englishIn(text, own) !== undefined)).toEqual([]);
     expect(lines.filter((line) => /^[ -~]*[a-z]+ [a-z]+ [a-z]+[ -~]*$/.test(line))).toEqual([]);
   });
 

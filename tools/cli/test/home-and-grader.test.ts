@@ -46,8 +46,8 @@ async function inCourse(cwd: string, args: string[]) {
 }
 
 /**
- * Draws each verdict from the code, its layers, the test and the seed's number, which home and grader share. Our own
- * solutions pass, because the grader would replace a seed that they fail.
+ * Draws each verdict from the code, its layers, the test and the seed's number, which local runs and the
+ * grader share. Our own solutions pass, because the grader would replace a seed that they fail.
  */
 function drawVerdicts(salt: number) {
   vi.spyOn(engine, 'runJob').mockImplementation(async (job, onRow) => {
@@ -105,8 +105,8 @@ async function agree(config: { labs: object; seeds: number; [setting: string]: u
   const cwd = makeFolder({ ...WORK, 'grading.yaml': JSON.stringify(config) });
   mkdirSync(join(cwd, 'class'));
   const seeds = ['--seeds', String(config.seeds)];
-  const home = await inCourse(cwd, ['test', id, '--impl', `work/${id}`, ...seeds, '--json', 'home.json']);
-  expect(home.status, home.err).toBeLessThan(2);
+  const local = await inCourse(cwd, ['test', id, '--impl', `work/${id}`, ...seeds, '--json', 'home.json']);
+  expect(local.status, local.err).toBeLessThan(2);
   expect(await inCourse(cwd, ['submit', id, '--out', 'class/ann.zip'])).toMatchObject({ status: 0 });
   const graded = await lockstep(['grade', 'class', '--config', 'grading.yaml', '--out', 'out'], { cwd });
   expect(graded.status, graded.err).toBe(0);
@@ -192,8 +192,8 @@ test("in Go, a course's hidden tests get their share of a skipped part at home t
   const points = (lab: LabInfo) =>
     testsOf(lab).flatMap(({ id, points }) => (id === secret.id ? [] : [[id, points]]));
   const graded = adaptLabToDialect(whole, go, dialect, (id) => id === secret.id);
-  const atHome = withoutHidden(adaptLabToDialect(withHidden(kv, { H: 40 }), go, dialect, (id) => id === ''));
-  expect(points(atHome)).toEqual(points(graded));
+  const local = withoutHidden(adaptLabToDialect(withHidden(kv, { H: 40 }), go, dialect, (id) => id === ''));
+  expect(points(local)).toEqual(points(graded));
   expect(points(adaptLabToDialect(kv, go, dialect, () => false))).not.toEqual(points(graded));
 });
 
@@ -237,7 +237,7 @@ describe('"layers: own" means the log that the settings assign', () => {
     const [config, kv] = [read({ assignments }), findLab(labs, 'kv')];
     const terms = (await termsOf(config, withStandIns(labs, config))).get('kv');
     const stock = readFileSync(join(kv.folder, 'README.md'), 'utf8');
-    const text = courseHandout(stock, kv, { labs, references: [], lacks: [], terms, say: String });
+    const text = courseHandout(stock, kv, { labs, references: [], lacks: [], terms, translate: String });
     expect(text).toMatch(/\[the Zab lab\]\(..\/zab\/[^]*own zab, so hand in both[^]*raft=work\/zab/);
     expect(text).not.toMatch(/work\/raft|own raft/);
   });

@@ -29,24 +29,24 @@ describe('errors', () => {
   });
 
   test('are also escaped if they are unexpected, and so is the file with the details', async () => {
-    const said: string[] = [];
+    const messages: string[] = [];
     const { io } = quietIo();
     const out = (): void => {
       throw new Error(HOSTILE);
     };
     vi.spyOn(process, 'cwd').mockReturnValue(makeFolder());
-    const status = await run(['labs'], { ...io, out, err: (text) => void said.push(text) });
+    const status = await run(['labs'], { ...io, out, err: (text) => void messages.push(text) });
     vi.restoreAllMocks();
     expect(status).toBe(3);
-    expectSafe(said.join('\n'));
-    const [, file = ''] = /in (\S+); please/.exec(said.join('')) ?? [];
+    expectSafe(messages.join('\n'));
+    const [, file = ''] = /in (\S+); please/.exec(messages.join('')) ?? [];
     expectSafe(readFileSync(file, 'utf8'));
   });
 });
 
 test('progress lines are escaped', () => {
-  const said: string[] = [];
-  const io: Io = { ...quietIo().io, err: (text) => void said.push(text) };
+  const messages: string[] = [];
+  const io: Io = { ...quietIo().io, err: (text) => void messages.push(text) };
   vi.useFakeTimers();
   const progress = new Progress(io, HOSTILE);
   progress.line(HOSTILE);
@@ -54,7 +54,7 @@ test('progress lines are escaped', () => {
   progress.tick(HOSTILE);
   vi.advanceTimersByTime(5000);
   vi.useRealTimers();
-  expect(said).toEqual([SHOWN, `${SHOWN}: 1 of 2 runs, 5 s  ${SHOWN}`]);
+  expect(messages).toEqual([SHOWN, `${SHOWN}: 1 of 2 runs, 5 s  ${SHOWN}`]);
 });
 
 test('a class is graded whatever its folders are called', async () => {

@@ -19,13 +19,13 @@ async function exported(
   const results = readFileSync(join(folder, 'results.json'), 'utf8').replaceAll(old, text);
   writeFileSync(join(folder, 'results.json'), results);
   const { io, said } = quietIo();
-  const told: string[] = [];
+  const messages: string[] = [];
   const roster = join(folder, 'gradebook.csv');
-  await exportCommand({ ...io, err: (line) => void told.push(line) }, format, {
+  await exportCommand({ ...io, err: (line) => void messages.push(line) }, format, {
     from: folder,
     ...('gradebook.csv' in files ? { roster, outOf: 40, asGraded: true, deductedBy: 'lockstep' } : {}),
   });
-  return { out: said.join('\n'), err: told.join('\n') };
+  return { out: said.join('\n'), err: messages.join('\n') };
 }
 
 test('escape sequences in names are made harmless on a terminal', async () => {
@@ -59,7 +59,7 @@ test('an export is private, and remembers what it wrote', async () => {
   });
   const fill = async (cell: string, ...overwrite: string[]): Promise<string> => {
     writeFileSync(join(cwd, 'book.csv'), book(cell));
-    const told: string[] = [];
+    const messages: string[] = [];
     const options = {
       from: cwd,
       roster: join(cwd, 'book.csv'),
@@ -69,8 +69,8 @@ test('an export is private, and remembers what it wrote', async () => {
       asGraded: true as const,
       deductedBy: 'lockstep' as const,
     };
-    await exportCommand({ ...quietIo().io, err: (line) => void told.push(line) }, 'canvas', options);
-    return `${readFileSync(options.to, 'utf8')}${told.join('\n')}`;
+    await exportCommand({ ...quietIo().io, err: (line) => void messages.push(line) }, 'canvas', options);
+    return `${readFileSync(options.to, 'utf8')}${messages.join('\n')}`;
   };
   expect(await fill('')).toContain('okhan,A,36');
   expect(statSync(join(cwd, 'to.csv')).mode & 0o777).toBe(0o600);

@@ -8,21 +8,21 @@ const TEST = 'raft/E/vote-reply';
 const BUG = join(ROOT, 'labs/raft/bugs/vote-not-persisted.json');
 const FILE = '.lockstep/failures/raft-E-vote-reply-1.json';
 
-let said = '';
+let message = '';
 let recorded = '';
 let page = '';
 
 beforeAll(async () => {
   const cwd = makeFolder();
-  said = (await lockstep(['test', 'raft', '--patch', BUG, '--test', TEST, '--seed', '1'], { cwd })).out;
+  message = (await lockstep(['test', 'raft', '--patch', BUG, '--test', TEST, '--seed', '1'], { cwd })).out;
   recorded = readFileSync(join(cwd, FILE), 'utf8');
   page = readFileSync(join(cwd, FILE.replace('.json', '.html')), 'utf8');
 });
 
 test('a failure is listed starting from its cause, along with its page', () => {
-  expect(said).toContain('n2 voted for both n3 and n1 in term 3.');
-  expect(said).toMatch(/ms {2}n2 voted for n3 in term 3[^]*n2 crashed[^]*ms {2}n2 voted for n1 in term 3/);
-  expect(said).toContain(FILE.replace('.json', '.html'));
+  expect(message).toContain('n2 voted for both n3 and n1 in term 3.');
+  expect(message).toMatch(/ms {2}n2 voted for n3 in term 3[^]*n2 crashed[^]*ms {2}n2 voted for n1 in term 3/);
+  expect(message).toContain(FILE.replace('.json', '.html'));
   expect(page).toContain('<!doctype html>');
 });
 

@@ -325,11 +325,11 @@ async function listen(frontEnd: FrontEnd, { host, port }: ClientAddress): Promis
 function reportChanges(parent: Starter, read: () => ChildMessage): void {
   let lastSent = '';
   const sendIfChanged = (): void => {
-    const news = read();
-    const text = JSON.stringify(news);
+    const message = read();
+    const text = JSON.stringify(message);
     if (text === lastSent) return;
     lastSent = text;
-    parent.send(news);
+    parent.send(message);
   };
   sendIfChanged();
   const timer = setInterval(sendIfChanged, POLL_EVERY_MS);

@@ -40,8 +40,8 @@ export class InProcessSupervisor implements Pick<Supervisor<Settings, ChildMessa
         if (this.#isClosed || hasEnded) void close();
         else this.#open.getOrInsert(id, []).push(close);
       };
-      const send = (news: ChildMessage): void => {
-        if (!this.#isOver) this.#options.received(id, news);
+      const send = (message: ChildMessage): void => {
+        if (!this.#isOver) this.#options.received(id, message);
       };
       startPart(given, { send, opened, diskFailed }).catch(diskFailed).finally(resolve);
     });

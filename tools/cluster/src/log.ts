@@ -215,8 +215,8 @@ class LogService implements LogRpc {
   }
 
   async read(range: Range): Promise<ReadLines | NotLeader> {
-    const answered = await this.#rsm.read(() => this.#machine.read(range));
-    return answered.kind === 'answered' ? answered.value : this.#notLeader();
+    const outcome = await this.#rsm.read(() => this.#machine.read(range));
+    return outcome.kind === 'answered' ? outcome.value : this.#notLeader();
   }
 
   #notLeader(): NotLeader {

@@ -39,7 +39,7 @@ export interface OpenStore {
 export async function openStore(
   running: RunningHost,
   settings: FrontEndSettings,
-  send: (news: ChildMessage) => void,
+  send: (message: ChildMessage) => void,
 ): Promise<OpenStore> {
   const { code, sharding, servers, maxBytes } = settings;
   if (sharding !== undefined) return openSharded(running, settings, sharding, send);
@@ -80,7 +80,7 @@ async function openSharded(
   running: RunningHost,
   settings: FrontEndSettings,
   sharding: Sharding,
-  send: (news: ChildMessage) => void,
+  send: (message: ChildMessage) => void,
 ): Promise<OpenStore> {
   const { host } = running;
   const { code, maxBytes, isSpread } = settings;

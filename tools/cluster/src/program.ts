@@ -8,7 +8,7 @@ import { ClusterRefused, type ChildMessage, type Settings } from './messages.ts'
 runAsChild<Settings, ChildMessage>(async (settings, parent) => {
   try {
     await startPart(settings, {
-      send: (news) => parent.send(news),
+      send: (message) => parent.send(message),
       opened: () => undefined,
       // The parent restarts this process.
       diskFailed: (error) => {

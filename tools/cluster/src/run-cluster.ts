@@ -95,7 +95,7 @@ export interface ClusterEvents {
   /** The number of commands answered so far, and of connected clients. */
   answered?(commands: number, clients: number): void;
   /** A process has exited and will be restarted. */
-  died?(id: NodeId, ending: ProcessExit): void;
+  died?(id: NodeId, exit: ProcessExit): void;
   /** A server has lost its disk. It rejoins with an empty one after the next election. */
   diskLost?(id: NodeId): void;
   /** A server of a user's Dynamo has lost its disk, so it isn't started. */
@@ -295,9 +295,9 @@ class ClusterRun {
     const { events } = options;
     const processOptions: Omit<SupervisorOptions<ChildMessage>, 'program'> = {
       restartAfterMs: RESTART_AFTER_MS,
-      received: (id, news) => this.#note(id, news),
+      received: (id, message) => this.#note(id, message),
       started: (id, pid) => events?.started?.(id, pid),
-      ended: (id, ending) => this.#noteEnd(id, ending),
+      ended: (id, exit) => this.#noteEnd(id, exit),
     };
     const whole = options.machines === undefined ? topology.groups : [];
     this.#lostDisks = new LostDisks(options.data, whole, options.system === 'dynamo');
@@ -387,7 +387,7 @@ class ClusterRun {
     }
     this.#statuses.delete(id);
     this.#options.events?.died?.(id, ending);
-    this.#lookForLeaders();
+    this.#pollLeaders();
     if (!this.#keepsCrashing(id)) return true;
     setTimeout(() => this.#start(settings), RETRY_EVERY_MS).unref();
     return false;
@@ -434,33 +434,33 @@ class ClusterRun {
     }
   }
 
-  #note(id: NodeId, news: ChildMessage): void {
+  #note(id: NodeId, sent: ChildMessage): void {
     const { events } = this.#options;
     // A server that reports one of these steps hasn't started yet.
-    if (news.kind !== 'recovery' || !['damaged', 'paused'].includes(news.step)) this.#failedStarts.delete(id);
-    switch (news.kind) {
+    if (sent.kind !== 'recovery' || !['damaged', 'paused'].includes(sent.step)) this.#failedStarts.delete(id);
+    switch (sent.kind) {
       case 'recovery':
-        if (news.step === 'lost') events?.diskLost?.(id);
-        this.#paused.note(id, news);
-        events?.recovery?.(id, news);
+        if (sent.step === 'lost') events?.diskLost?.(id);
+        this.#paused.note(id, sent);
+        events?.recovery?.(id, sent);
         return this.#refuseIfDeadlocked();
       case 'status':
-        this.#statuses.set(id, news);
+        this.#statuses.set(id, sent);
         events?.up?.(id);
         this.#failing(() => this.#noteStarted(id));
-        return this.#lookForLeaders();
+        return this.#pollLeaders();
       case 'listening':
         if (this.#options.system === 'dynamo') this.#failing(() => this.#lostDisks.noteStarted(id));
-        return events?.listening?.(news.port, id);
+        return events?.listening?.(sent.port, id);
       case 'answered':
-        this.#answered.set(id, news);
+        this.#answered.set(id, sent);
         return events?.answered?.(this.#sumOf('commands'), this.#sumOf('clients'));
       case 'groups':
-        return this.#runGroups(news.numbers);
+        return this.#runGroups(sent.numbers);
       case 'shard':
-        return events?.shard?.(news);
+        return events?.shard?.(sent);
       case 'refused':
-        return this.#outcome.reject(new ClusterRefused(unpackText(news.reason)));
+        return this.#outcome.reject(new ClusterRefused(unpackText(sent.reason)));
     }
   }
 
@@ -474,7 +474,7 @@ class ClusterRun {
     return this.#answered.values().reduce((sum, answered) => sum + answered[what], 0);
   }
 
-  #lookForLeaders(): void {
+  #pollLeaders(): void {
     for (const { name, servers } of this.#groups) {
       const before = this.#leaders.get(name);
       const found = this.#leaderOf(servers);

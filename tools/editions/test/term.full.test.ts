@@ -87,10 +87,10 @@ it("keeps a teacher's edits through a term, and their private files out of it", 
   await install(course);
   copyExample('raft/async-loops', join(course, 'work/raft'));
   copyExample('kv/lanes', join(course, 'work/kv'));
-  const atHome = await lockstep(course, 'test', 'raft', '--seeds', '1');
-  expect(atHome.output).toContain('2 of 2 tests passed, 60 of 60 points');
-  expect(atHome.output).toContain('worth 80 points, including 20 for hidden tests');
-  expect(atHome.output).toContain('due on 2026-10-01 23:59');
+  const local = await lockstep(course, 'test', 'raft', '--seeds', '1');
+  expect(local.output).toContain('2 of 2 tests passed, 60 of 60 points');
+  expect(local.output).toContain('worth 80 points, including 20 for hidden tests');
+  expect(local.output).toContain('due on 2026-10-01 23:59');
   const onPush = await lockstep(course, 'grade', 'work/kv', '--lab', 'kv', '--seeds', '1');
   expect(onPush).toMatchObject({ status: 0, output: expect.stringContaining('20 of 20') as string });
   copyExample('raft/async-loops', join(teacher, 'class/ann'));

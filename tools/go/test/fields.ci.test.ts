@@ -55,20 +55,20 @@ describe("the fields of a solution's Raft, and the lines of its calls, saves and
       };
       return (await runJob(job, () => undefined)).rows[0];
     };
-    const [plain, looked] = [await run(false), await run(true)];
-    expect(looked).toMatchObject({ verdict: { status: 'pass' }, traceHash: plain?.traceHash });
-    const index = new LineIndex(looked?.lines);
+    const [plain, row] = [await run(false), await run(true)];
+    expect(row).toMatchObject({ verdict: { status: 'pass' }, traceHash: plain?.traceHash });
+    const index = new LineIndex(row?.lines);
     const [call, save] = ['send', 'disk-write'].map((wanted) => {
-      const first = looked?.trace?.find(({ kind }) => kind === wanted);
+      const first = row?.trace?.find(({ kind }) => kind === wanted);
       return index.actionOf(first?.sequence ?? 0)?.stack.map((id) => index.textOf(id).trim());
     });
     expect(call?.[0]).toContain('r.peers[peer].Call(');
     expect(save?.slice(0, 2)).toEqual(['r.disk.Save(state.Bytes(), r.snapshot)', 'r.save()']);
-    const delivery = looked?.trace?.find(({ kind }) => kind === 'deliver');
+    const delivery = row?.trace?.find(({ kind }) => kind === 'deliver');
     expect(index.textOf(index.lineOf(delivery?.sequence ?? 0) ?? 0).trim()).toBe(
       'reply.Term = r.currentTerm',
     );
-    const changes = (looked?.states ?? []).filter((change) => change[2] === 's1');
+    const changes = (row?.states ?? []).filter((change) => change[2] === 's1');
     const last = Object.fromEntries(changes.map((change) => [change[3], change[4]]));
     expect(last).toMatchObject({
       'fields/me': '1',

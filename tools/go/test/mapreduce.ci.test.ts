@@ -24,8 +24,8 @@ const each = (tests: readonly string[], outcome: string) =>
 async function reportOf(bug: string, test: string): Promise<string> {
   const [{ verdict } = {}] = await rowsWith(bug, [test], { record: true });
   if (verdict?.status !== 'fail') return 'passes';
-  const told = [verdict, verdict.explanation, ...(verdict.explanation?.details ?? [])];
-  return [...told.map((one) => one?.message), verdict.stack].join('\n');
+  const sentence = [verdict, verdict.explanation, ...(verdict.explanation?.details ?? [])];
+  return [...sentence.map((one) => one?.message), verdict.stack].join('\n');
 }
 
 describe('a MapReduce', () => {

@@ -45,13 +45,13 @@ test('a pause past the deadline starts the wait again', async () => {
 });
 
 /** Steps a server once a second, with these calls of `GetState` blocked. Returns the second of the report. */
-async function reportedWith(looks: readonly (number | undefined)[]) {
+async function reportedWith(polls: readonly (number | undefined)[]) {
   let second: number | undefined;
   const run = toyRun(
     (host) => {
       const observe = () => void (second = Math.round(host.clock.now() / 1000));
       const watchdog = new Watchdog({ host, observe }, freshGoRun());
-      for (const [i, look] of looks.entries()) host.clock.after(1000 * i, () => watchdog.stepped(look));
+      for (const [i, poll] of polls.entries()) host.clock.after(1000 * i, () => watchdog.stepped(poll));
       return {};
     },
     (world) => world.sleep(60_000),
@@ -72,8 +72,8 @@ test('the time of a deadlock counts from the call that never returns, however of
 test('a test that waits for a blocked GetState goes on even if the next call blocks at once', () => {
   const run = freshGoRun();
   run.blocked.set('s0', 1);
-  const look = pendingGetStateOn(run, 's0');
-  expect(look.hasReturned()).toBe(false);
+  const poll = pendingGetStateOn(run, 's0');
+  expect(poll.hasReturned()).toBe(false);
   run.blocked.set('s0', 2);
-  expect(look.hasReturned()).toBe(true);
+  expect(poll.hasReturned()).toBe(true);
 });

@@ -41,7 +41,7 @@ let downloads = 0;
 /** When each student's grade or feedback last changed on Moodle. */
 let gradedAt: readonly string[];
 /** What the last export told the teacher. */
-let said = '';
+let text = '';
 
 beforeEach(async () => {
   toy = new ToyClass('1', '2', '3');
@@ -68,7 +68,7 @@ function exported(points: readonly (number | undefined)[], ...overwrite: string[
   const input = { results: { ...graded, submissions }, roster: toy.in('book.csv'), overwrite, env: {} };
   const file = exportResults(platform, { ...input, history: readExportHistory(toy.in('out')) });
   writeExportHistory(toy.in('out'), file.history ?? []);
-  said = file.notes.join('\n');
+  text = file.notes.join('\n');
   const lines = parse(file.content as string) as string[][];
   const cellOf = (id: number) =>
     lines.find((line) => line.some((cell) => cell === `S${id}` || cell === `#${id}`))?.[
@@ -84,7 +84,7 @@ describe.each(['canvas', 'moodle', 'blackboard', 'brightspace'] as const)('an ex
     expect(exported([10, 10, _])).toEqual([10, 10, _]);
     download('10.00', 14);
     expect(exported([12, 12, 9])).toEqual([12, _, 9]);
-    expect(said).toMatch(/somebody changed them.*2: 14, Lockstep: 12/);
+    expect(text).toMatch(/somebody changed them.*2: 14, Lockstep: 12/);
   });
 
   test('leaves every cell that may have been set back, and names the flags that replace only those', () => {
@@ -96,7 +96,7 @@ describe.each(['canvas', 'moodle', 'blackboard', 'brightspace'] as const)('an ex
     graded = { ...graded, labs: graded.labs.map((lab) => ({ ...lab, latePolicy: 'dueMs 0, zone UTC' })) };
     download(_, _, 7);
     expect(exported([10, 10, 10])).toEqual([_, _, _]);
-    const flags = /add: (.*)/.exec(said)?.[1] ?? '';
+    const flags = /add: (.*)/.exec(text)?.[1] ?? '';
     const ids = [...flags.matchAll(/--overwrite (?:"(.*?)"|(\S+))/g)].map(
       ([, quoted, plain = '']) => quoted ?? plain,
     );
@@ -108,7 +108,7 @@ describe('an export', () => {
   test('leaves points alone that it never wrote, even a 0', () => {
     download(7, 0, 10);
     expect(exported([10, 10, 10])).toEqual([_, _, _]);
-    expect(said).toContain("Lockstep didn't write these points: S1 (1: 7, Lockstep: 10), S2");
+    expect(text).toContain("Lockstep didn't write these points: S1 (1: 7, Lockstep: 10), S2");
   });
 
   test('replaces them for the students of --overwrite, in that export only', () => {
@@ -149,7 +149,7 @@ describe('an export', () => {
     exported([8, 10, 10]);
     download(10, 10, 10);
     expect(exported([8, 10, 10])).toEqual([_, _, _]);
-    expect(said).toContain("wasn't imported, or somebody undid it: S1");
+    expect(text).toContain("wasn't imported, or somebody undid it: S1");
   });
 
   test("recognizes its points after Moodle's rounding, and doesn't undo a rounding by hand", () => {
@@ -158,7 +158,7 @@ describe('an export', () => {
     exported([7.5, 7.5, 7.5]);
     download(8, 8, 9);
     expect(exported([10, 7.5, 10])).toEqual([10, _, _]);
-    expect(said).toMatch(/changed them after an export: S3 \([^)]*\)\./);
+    expect(text).toMatch(/changed them after an export: S3 \([^)]*\)\./);
   });
 
   test('takes a rounded number for a correction where the platform shows decimals', () => {
@@ -246,7 +246,7 @@ describe('a cell without points', () => {
     regrade({ exportName: 's_LATE_1_9_toy.ts' });
     download(0, 0, 7);
     expect(exported([10, 10, 10])).toEqual([_, _, _]);
-    expect(said).toMatch(
+    expect(text).toMatch(
       /late work already has a 0: S1 [^\n]*\n.*policy for missing work.*--overwrite zeros/,
     );
     expect(exported([10, 10, 10], 'zeros')).toEqual([10, _, _]);
@@ -279,7 +279,7 @@ describe('a row on Moodle that still has what it had before our export', () => {
     (time) => {
       downloadAt([time, '12:01', '12:01'], _, 10, 10);
       expect(exported([10, 10, 10])).toEqual([_, _, _]);
-      expect(said).toContain('If nobody undid these points, add: --overwrite "Participant 1"\n');
+      expect(text).toContain('If nobody undid these points, add: --overwrite "Participant 1"\n');
     },
   );
 
@@ -302,7 +302,7 @@ describe('a row on Moodle that still has what it had before our export', () => {
     toy.write('out/exports.json', JSON.stringify({ version: 'lockstep-exports/1', cells }));
     downloadAt(['12:01'], 10);
     expect(exported([8, _, _])).toEqual([_, _, _]);
-    expect(said).toContain('--overwrite "Participant 1"');
+    expect(text).toContain('--overwrite "Participant 1"');
   });
 
   test("isn't confused with a row that a colleague graded before the import", () => {
@@ -323,9 +323,9 @@ describe('a grade that was lowered after an export', () => {
 
   test("may be Canvas's own deduction, so it's named only if our points have changed", () => {
     expect(lower('platform')).toEqual([_, _, _]);
-    expect(said).toMatch(/late penalty or a person lowered them after an export: S2 \([^)]*\)\./);
-    expect(said).toMatch(/changed them after an export: S3 \([^)]*\)\./);
-    expect(said).not.toContain('S1');
+    expect(text).toMatch(/late penalty or a person lowered them after an export: S2 \([^)]*\)\./);
+    expect(text).toMatch(/changed them after an export: S3 \([^)]*\)\./);
+    expect(text).not.toContain('S1');
     expect(exported([10, 12, 10], '2')).toEqual([_, 12, _]);
   });
 
@@ -335,7 +335,7 @@ describe('a grade that was lowered after an export', () => {
   ] as const)("is a person's change on %s with deductedBy %s, because %s", (name, deductor, _why) => {
     platform = name;
     expect(lower(deductor)).toEqual([_, _, _]);
-    expect(said).toMatch(/changed them after an export: S1 .*, S2 .*, S3 /);
+    expect(text).toMatch(/changed them after an export: S1 .*, S2 .*, S3 /);
   });
 });
 
@@ -344,7 +344,7 @@ test('an export says which held students still have points from an earlier one',
   exported([0, 15, _]);
   download(0, 15, 7);
   exported([_, 15, _]);
-  expect(said).toContain('stay in the gradebook until you export new ones: S1 (1: 0).');
+  expect(text).toContain('stay in the gradebook until you export new ones: S1 (1: 0).');
 });
 
 test('each sentence about a held grade is translated by itself', () => {

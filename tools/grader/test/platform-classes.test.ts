@@ -56,12 +56,12 @@ describe.each([
       const [row] = own;
       expect(row?.labs[0]?.status, id).toBe(status);
       if (files !== undefined) expect(built.get(row?.labs[0]?.hash ?? ''), id).toEqual(files);
-      const said = [
+      const message = [
         row?.labs[0]?.reason,
         ...(row?.notes ?? []),
         ...(row?.holds ?? []).map(({ text }) => text),
       ].join(' ');
-      if (says !== undefined) expect(said, id).toMatch(says);
+      if (says !== undefined) expect(message, id).toMatch(says);
       else expect(row?.notes ?? row?.holds, id).toBeUndefined();
       expect(row?.late?.days, id).toBe(daysLate);
       expect(row?.points, id).toBe(status === 'graded' ? 10 - (daysLate ?? 0) : 0);

@@ -33,9 +33,9 @@ describe('runMany', () => {
       ['toy/A/five', 10],
     ]);
     await runMany(scripted, BASE, everySeed(1), { parallel: 2, costs });
-    const dealt = scripted.jobs.map(({ runs }) => runs.map(({ test: id }) => id.split('/')[2]));
+    const partitions = scripted.jobs.map(({ runs }) => runs.map(({ test: id }) => id.split('/')[2]));
     // An unknown cost counts as the average: 27.5.
-    expect(dealt).toEqual([
+    expect(partitions).toEqual([
       ['one', 'four'],
       ['two', 'three', 'five'],
     ]);

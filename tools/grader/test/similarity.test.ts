@@ -119,10 +119,10 @@ describe('code that much of the class shares', () => {
         const own = range(1000 * (i + 1));
         return Uint32Array.from(i < copies ? [...range(0), ...own.slice(0, added)] : own);
       });
-      const rings = new DisjointSets<number>();
+      const sets = new DisjointSets<number>();
       const { matches } = findMatches(all, [], () => false);
-      for (const { student, other } of matches) rings.join(student, other);
-      expect(rings.of(0).toSorted((a, b) => a - b)).toEqual([...Array(copies).keys()]);
+      for (const { student, other } of matches) sets.join(student, other);
+      expect(sets.of(0).toSorted((a, b) => a - b)).toEqual([...Array(copies).keys()]);
       expect(matches).toHaveLength(copies - 1);
     });
     await fc.assert(property, { seed: 1, numRuns: 40 });

@@ -50,19 +50,19 @@ const rows = (out = 'out'): SubmissionResult[] =>
 
 describe('while a class is graded', () => {
   test('a partial report is written, and each row is emitted when it is ready', async () => {
-    const told: string[] = [];
+    const messages: string[] = [];
     const seen: string[] = [];
     const onJob = (name: string): void => {
       if (name !== 'bob' || seen.length > 0) return;
-      seen.push(toy.read('out/unfinished/report.html'), ...told);
+      seen.push(toy.read('out/unfinished/report.html'), ...messages);
     };
     toy.write('roster.csv', 'id\nann\nbob\neve\n');
     const config = { roster: { file: 'roster.csv' } };
-    await grade({ config, onResult: (row) => told.push(JSON.stringify(row)) }, onJob);
+    await grade({ config, onResult: (row) => messages.push(JSON.stringify(row)) }, onJob);
     const [page, ...before] = seen;
     expect(page).toContain('1 of 2 submissions are graded so far');
     expect(before).toEqual([JSON.stringify(rows()[0])]);
-    expect(told).toEqual(rows().map((row) => JSON.stringify(row)));
+    expect(messages).toEqual(rows().map((row) => JSON.stringify(row)));
     expect(existsSync(toy.in('out/unfinished'))).toBe(false);
   });
 

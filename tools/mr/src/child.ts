@@ -28,7 +28,7 @@ import { watchedStore } from './watched-store.ts';
 import { coordinator, worker } from '@lockstep/mapreduce';
 
 /** How often the coordinator's progress is polled. */
-const LOOK_EVERY_MS = 25;
+const POLL_MS = 25;
 
 /** The entry point of every job process. */
 runAsChild<Settings, ChildMessage>(async (settings, parent) => {
@@ -99,7 +99,7 @@ async function coordinate(
     } catch (error) {
       parent.send({ kind: 'bad-code', reason: messageOf(error) });
     }
-  }, LOOK_EVERY_MS);
+  }, POLL_MS);
 }
 
 async function work(

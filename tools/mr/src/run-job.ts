@@ -42,12 +42,12 @@ export interface RunJobOptions extends InputOptions {
 /** The events of a job. */
 export interface JobEvents {
   /** The output folder is ready. */
-  started?(found: OutputFolderState, committed: number): void;
+  started?(folderState: OutputFolderState, committed: number): void;
   /** Called if another version of Lockstep wrote the outputs. The whole job then runs again to check them. */
   verifying?(): void;
   progress?(progress: JobProgress): void;
   /** A process has exited and will be restarted. */
-  died?(id: string, ending: ProcessExit): void;
+  died?(id: string, exit: ProcessExit): void;
   /** Called with the nodes' pids whenever they may have changed. */
   processes?(pids: ReadonlyMap<string, number>): void;
 }
@@ -193,7 +193,7 @@ class JobRun {
   #deaths = 0;
   /** The number of file errors since then. */
   #fileErrors = 0;
-  readonly #setbacks = new LostProgressCounter();
+  readonly #lostProgress = new LostProgressCounter();
   readonly #machineCount: number;
   #silence: NodeJS.Timeout | undefined;
   #progress: JobProgress | undefined;
@@ -208,24 +208,24 @@ class JobRun {
     this.#machines = new Supervisor({
       program,
       restartAfterMs: RESTART_AFTER_MS,
-      received: (_, news) => {
-        if (news.kind === 'progress') this.#note(news.progress);
-        else if (news.kind === 'input-changed') this.#end('failed', unpackText(news.reason));
-        else if (news.kind === 'file-error') {
+      received: (_, message) => {
+        if (message.kind === 'progress') this.#note(message.progress);
+        else if (message.kind === 'input-changed') this.#end('failed', unpackText(message.reason));
+        else if (message.kind === 'file-error') {
           if (++this.#fileErrors > FILE_ERRORS_PER_MACHINE * count)
-            this.#end('failed', `the job keeps failing to read or write its files: ${news.reason}`);
+            this.#end('failed', `the job keeps failing to read or write its files: ${message.reason}`);
         } else {
-          const what = news.kind === 'bad-app' ? options.app : 'The implementation';
+          const what = message.kind === 'bad-app' ? options.app : 'The implementation';
           this.#outcome.reject(
-            new JobRefusedError(msg`${what} can't be used: ${news.reason.replace(/\.$/, '')}.`),
+            new JobRefusedError(msg`${what} can't be used: ${message.reason.replace(/\.$/, '')}.`),
           );
         }
       },
-      ended: (id, ending) => {
-        this.#setbacks.count = 0;
+      ended: (id, exit) => {
+        this.#lostProgress.count = 0;
         const hasTooManyCrashes = ++this.#deaths > DEATHS_PER_MACHINE * count;
-        if (hasTooManyCrashes) this.#end('failed', msg`${id} keeps crashing: ${describeProcessExit(ending)}`);
-        else options.events?.died?.(id, ending);
+        if (hasTooManyCrashes) this.#end('failed', msg`${id} keeps crashing: ${describeProcessExit(exit)}`);
+        else options.events?.died?.(id, exit);
         this.#reportProcesses();
         return !hasTooManyCrashes;
       },
@@ -285,8 +285,9 @@ class JobRun {
   }
 
   #failIfStuck(progress: JobProgress): void {
-    this.#setbacks.note(progress);
-    if (this.#setbacks.count > SETBACKS_PER_MACHINE * this.#machineCount) this.#end('failed', LOST_OUTPUT);
+    this.#lostProgress.note(progress);
+    if (this.#lostProgress.count > SETBACKS_PER_MACHINE * this.#machineCount)
+      this.#end('failed', LOST_OUTPUT);
     if (progress.workers === 0) {
       this.#silence ??= setTimeout(() => this.#end('failed', NO_RESPONSE), MAX_SILENCE_MS);
     } else {

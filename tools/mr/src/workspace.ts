@@ -53,7 +53,7 @@ export class Workspace {
     out: string,
     job: Claim,
     { lock, sockets }: { readonly lock: DirectoryLock; readonly sockets: SocketFolder },
-    found: OutputFolderState,
+    folderState: OutputFolderState,
     relation: Relation,
   ) {
     this.#out = out;
@@ -63,7 +63,7 @@ export class Workspace {
     this.#job = job.fingerprint;
     this.#lock = lock;
     this.#sockets = sockets;
-    this.found = found;
+    this.found = folderState;
     this.relation = relation;
   }
 

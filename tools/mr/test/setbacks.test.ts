@@ -4,9 +4,9 @@ import { LostProgressCounter } from '../src/lost-progress.ts';
 const phase = (done: number) => ({ total: 9, done, running: 0, attempts: 0, backups: 0 });
 
 function setbacksOf(...reports: [maps: number, reduces?: number][]) {
-  const setbacks = new LostProgressCounter();
-  for (const [maps, reduces = 0] of reports) setbacks.note({ map: phase(maps), reduce: phase(reduces) });
-  return setbacks.count;
+  const lostProgress = new LostProgressCounter();
+  for (const [maps, reduces = 0] of reports) lostProgress.note({ map: phase(maps), reduce: phase(reduces) });
+  return lostProgress.count;
 }
 
 test('a job that only redoes what it has lost has a setback at each loss', () => {

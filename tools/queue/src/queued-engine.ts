@@ -94,7 +94,7 @@ class QueuedRuns {
   readonly #options: QueuedOptions;
   readonly #awaited = new Map<string, Awaited>();
   readonly #outcomes = new Map<string, Promise<QueuedOutcome | undefined>>();
-  readonly #said = new Set<string>();
+  readonly #reported = new Set<string>();
   /** Total capacity of all workers, or -1 before the first heartbeat. */
   #slots = -1;
   /** Undefined until the first worker appears. */
@@ -291,8 +291,8 @@ class QueuedRuns {
   }
 
   #noteOnce(sentence: string): void {
-    if (this.#said.has(sentence)) return;
-    this.#said.add(sentence);
+    if (this.#reported.has(sentence)) return;
+    this.#reported.add(sentence);
     this.#options.onNote(sentence);
   }
 }

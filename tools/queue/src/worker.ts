@@ -67,12 +67,12 @@ export async function work(engine: Engine, options: WorkOptions): Promise<void> 
     if (problem !== undefined) refused.abort(problem);
   };
   try {
-    const said = new Set<string>();
+    const reported = new Set<string>();
     await presence.start((others) => {
       for (const { role, host, identity: wanted } of others) {
         const difference = role === 'grader' ? differenceOf(identity, wanted) : undefined;
-        if (difference === undefined || said.has(host + difference)) continue;
-        said.add(host + difference);
+        if (difference === undefined || reported.has(host + difference)) continue;
+        reported.add(host + difference);
         options.onNote(`This worker can't take jobs from the grading on ${host}: it has ${difference}.`);
       }
     }, stopIfRefused);

@@ -1,5 +1,5 @@
 /**
- * Runs tests and scores them, at home and in the grader. Shrinking has a path of its own, because few commands load it.
+ * Runs tests and scores them, locally and in the grader. Shrinking has a path of its own, because few commands load it.
  * So do the files that a browser uses.
  *
  * @packageDocumentation

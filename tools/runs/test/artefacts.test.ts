@@ -6,7 +6,7 @@ import { ReferenceCache, type LoadedImplementation } from '../src/running/implem
 import { engine as local } from '../src/running/local-engine.ts';
 
 const RUN = { test: 'raft/B/rejoin', seed: '1' };
-const shelf = new ReferenceCache(local, await local.discoverLabs('raft'));
+const cache = new ReferenceCache(local, await local.discoverLabs('raft'));
 
 it.each([
   ['in full', 1000, 1e5, [RUN]],
@@ -47,8 +47,8 @@ it.each([
   'if the recording of a timeout %s, the report has the right verdict',
   async (_, kind, id, expected) => {
     const loaded: LoadedImplementation = {
-      lab: shelf.lab('raft'),
-      bundle: await shelf.bundle('raft'),
+      lab: cache.lab('raft'),
+      bundle: await cache.bundle('raft'),
       source: { kind: 'reference' },
       layers: {},
       suites: [],

@@ -66,46 +66,46 @@ export interface Run extends RunResult {
 }
 
 /** Executes one run. If its history isn't linearizable, the run ends at the first impossible result. */
-export async function run(subject: SimulationSpec, choice: RunChoice): Promise<Run> {
-  const { bindsClocks } = subject.findings;
-  const whole = await execute(subject, choice, {});
-  if (subject.findings.bindsClocks !== bindsClocks) return run(subject, choice);
+export async function run(spec: SimulationSpec, choice: RunChoice): Promise<Run> {
+  const { bindsClocks } = spec.findings;
+  const whole = await execute(spec, choice, {});
+  if (spec.findings.bindsClocks !== bindsClocks) return run(spec, choice);
   for (let skippedCrash = 1; skippedCrash <= whole.suspectCrashes; skippedCrash++) {
-    const spared = await execute(subject, choice, { skippedCrash });
+    const spared = await execute(spec, choice, { skippedCrash });
     if (spared.verdict.status === 'fail' && spared.verdict.kind === 'crash') return spared;
   }
-  const badPrefix = subject.model && findBadPrefix(subject.model, whole.history);
+  const badPrefix = spec.model && findBadPrefix(spec.model, whole.history);
   if (badPrefix === undefined) return whole;
-  const shorter = await execute(subject, choice, { badPrefix });
+  const shorter = await execute(spec, choice, { badPrefix });
   if (shorter.verdict.status === 'fail') return shorter;
   // The operation returned after the script had ended.
   return { ...shorter, verdict: { ...badPrefix.violation, status: 'fail', atMs: shorter.simulatedMs } };
 }
 
 async function execute(
-  subject: SimulationSpec,
+  spec: SimulationSpec,
   choice: RunChoice,
   { badPrefix, skippedCrash }: Hindsight,
 ): Promise<Run> {
   let cluster: SimulatedCluster | undefined;
   let thrown: unknown;
-  const audit = new Audit(subject, choice.record === true);
+  const audit = new Audit(spec, choice.record === true);
   const machines = new Map<NodeId, Machine>();
   const rejections = new OpenRejections(audit, skippedCrash);
   const noteActivity = (node: NodeId, origin?: Error): void => {
     if (!isSimulating() && !audit.isIntended(REAL_WORK))
-      subject.onEscape(choice.seed, realWork(node, origin ?? new Error('resumed')));
+      spec.onEscape(choice.seed, realWork(node, origin ?? new Error('resumed')));
   };
-  const { servers, clients } = nodesOf(subject);
+  const { servers, clients } = nodesOf(spec);
   const offsets = dateOffsets(choice.seed, [...servers, ...clients]);
   const lab: Lab<Boot, SimulatedCluster> = {
     ...LAB,
-    parts: [{ id: OWN_PART, title: '', tests: [testOf(subject, audit)] }],
+    parts: [{ id: OWN_PART, title: '', tests: [testOf(spec, audit)] }],
     extraNodes: () => clients.map((id) => ({ id, role: 'client' })),
     boot: (context) =>
-      start(subject, context, machines, offsets.get(context.host.id) ?? 0, {
+      start(spec, context, machines, offsets.get(context.host.id) ?? 0, {
         audit,
-        needsAnswers: Boolean(subject.faults),
+        needsAnswers: Boolean(spec.faults),
         noteActivity: (origin) => noteActivity(context.host.id, origin),
         onCall: (method) => cluster?.onCall?.(context.host.id, method),
       }),
@@ -116,12 +116,12 @@ async function execute(
     judges: () => [],
     script(world) {
       audit.world = world;
-      return (cluster = new SimulatedCluster(world, subject, { audit, rejections, badPrefix, noteActivity }));
+      return (cluster = new SimulatedCluster(world, spec, { audit, rejections, badPrefix, noteActivity }));
     },
   };
   const result = await runSimulation({
     ...choice,
-    ...watchers(audit, rejections, machines, (problem) => subject.onRealWork?.(choice.seed, problem)),
+    ...watchers(audit, rejections, machines, (problem) => spec.onRealWork?.(choice.seed, problem)),
     contentListener: contentAuditor(audit),
     lab: lab as Lab,
     test: TEST,

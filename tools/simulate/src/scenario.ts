@@ -30,11 +30,11 @@ export function nodesOf({
 }
 
 /** Makes a test that runs the user's script beside the random faults. */
-export function testOf(subject: SimulationSpec, audit: Audit): Test<SimulatedCluster> {
-  const { timeLimitMs } = subject;
-  const { network, disk } = faultFreeWorld(subject);
-  const nodes = nodesOf(subject);
-  const faults = faultsOf(subject);
+export function testOf(spec: SimulationSpec, audit: Audit): Test<SimulatedCluster> {
+  const { timeLimitMs } = spec;
+  const { network, disk } = faultFreeWorld(spec);
+  const nodes = nodesOf(spec);
+  const faults = faultsOf(spec);
   const harshMs =
     faults?.forMs ?? Math.min(HARSH.mostMs, Math.ceil((timeLimitMs ?? Infinity) * HARSH.shareOfLimit));
   return defineTest<SimulatedCluster, FaultPlan | Episode[] | undefined>({
@@ -62,7 +62,7 @@ export function testOf(subject: SimulationSpec, audit: Audit): Test<SimulatedClu
         return cluster.sleep(RECOVERY_MS);
       });
       const fromMs = cluster.now;
-      await subject.script(cluster);
+      await spec.script(cluster);
       cluster.scriptEndMs = cluster.now;
       cluster.quietCalls.finish();
       if ([...cluster.repeats].some(({ endMs }) => endMs > cluster.now))
@@ -77,7 +77,7 @@ export function testOf(subject: SimulationSpec, audit: Audit): Test<SimulatedClu
       // A lucky run without a crash says little about the recovery.
       if (cluster.hasCrashed || faults?.crashes === false) cluster.recovery.finish();
       audit.finish();
-      const confirmed = audit.suspicions.get(subject.confirmed ?? '');
+      const confirmed = audit.suspicions.get(spec.confirmed ?? '');
       if (confirmed !== undefined) audit.report(confirmed);
     },
   });

@@ -53,14 +53,14 @@ function describe(problem: Problem, { intended }: SimulationOptions): string {
   return `${violationOf(problem, intended).message}\n${usersFrames(problem.origin)}`.trim();
 }
 
-async function runSeeds(subject: SimulationSpec): Promise<Summary> {
+async function runSeeds(spec: SimulationSpec): Promise<Summary> {
   const summary = { seeds: 0, events: 0, operations: 0 };
   let operationsDuringFaults = 0;
   const firstSeeds = new Map<string, string>();
   const cleared = new Set<string>();
-  for (const seed of seedsOf(subject)) {
-    const result = await passingRun(subject, seed, cleared);
-    if (summary.seeds++ === 0) await repeat(subject, { seed }, result);
+  for (const seed of seedsOf(spec)) {
+    const result = await passingRun(spec, seed, cleared);
+    if (summary.seeds++ === 0) await repeat(spec, { seed }, result);
     summary.events += result.counters.events;
     summary.operations += countReturns(result.history);
     operationsDuringFaults += result.operationsDuringFaults;
@@ -69,27 +69,23 @@ async function runSeeds(subject: SimulationSpec): Promise<Summary> {
   }
   for (const [confirmed, seed] of firstSeeds) {
     if (cleared.has(confirmed)) continue;
-    if (subject.intended?.includes(confirmed)) subject.findings.unused.delete(confirmed);
-    else await passingRun({ ...subject, confirmed, shrink: false }, seed);
+    if (spec.intended?.includes(confirmed)) spec.findings.unused.delete(confirmed);
+    else await passingRun({ ...spec, confirmed, shrink: false }, seed);
   }
-  if (subject.model !== undefined && summary.operations === 0)
+  if (spec.model !== undefined && summary.operations === 0)
     throw new Error('The model checked nothing, because no operation in cluster.record() returned.');
-  return subject.faults ? { ...summary, operationsDuringFaults } : summary;
+  return spec.faults ? { ...summary, operationsDuringFaults } : summary;
 }
 
-async function passingRun(
-  subject: SimulationSpec,
-  seed: string,
-  cleared?: ReadonlySet<string>,
-): Promise<Run> {
-  const result = await run(subject, { seed });
+async function passingRun(spec: SimulationSpec, seed: string, cleared?: ReadonlySet<string>): Promise<Run> {
+  const result = await run(spec, { seed });
   const { verdict, audit } = result;
   if (verdict.status === 'pass') return result;
   const isStuck = verdict.kind === 'liveness' || verdict.property.startsWith('no recovery of');
   const confirmed = audit.unserved;
-  if (isStuck && confirmed !== undefined && subject.confirmed === undefined && !cleared?.has(confirmed))
-    await passingRun({ ...subject, confirmed, shrink: false }, seed);
-  throw await failureOf(subject, result, verdict);
+  if (isStuck && confirmed !== undefined && spec.confirmed === undefined && !cleared?.has(confirmed))
+    await passingRun({ ...spec, confirmed, shrink: false }, seed);
+  throw await failureOf(spec, result, verdict);
 }
 
 /** The run depends on real time, so it has no recording and no page. */

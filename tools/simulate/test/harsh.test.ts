@@ -27,14 +27,14 @@ describe('a register on quorums', () => {
   });
 
   test('a failure in a late episode shrinks to one episode', { tags: 'full' }, async () => {
-    const subject: SimulationSpec = {
+    const spec: SimulationSpec = {
       ...(quorumRegister(REGISTER_BUGS[0]) as SimulationOptions),
       ...shared(),
     };
-    let late = await run(subject, { seed: '1' });
+    let late = await run(spec, { seed: '1' });
     for (let seed = 2; late.verdict.status === 'pass' || late.simulatedMs < 2 * EPISODE_MS; seed++)
-      late = await run(subject, { seed: String(seed) });
-    const shrunk = await shrinkRun(subject, late, late.verdict);
+      late = await run(spec, { seed: String(seed) });
+    const shrunk = await shrinkRun(spec, late, late.verdict);
     expect(shrunk?.run.plan).toHaveLength(1);
     expect(shrunk?.result.simulatedMs).toBeLessThan(2 * EPISODE_MS);
   });

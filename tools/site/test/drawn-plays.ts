@@ -44,9 +44,9 @@ export async function drawPlay(lab: string, seed: number): Promise<Play> {
   let nowMs = opening.startMs ?? 0;
   for (const { pauseMs, kind, which } of plan.clicks) {
     nowMs += pauseMs;
-    const take = await player.run({ ...opening, moves, untilMs: nowMs });
-    if (take.verdict.status === 'fail' && moves !== opening.moves) break;
-    const choices = pick(choicesAt(take, nowMs, player.challenge?.hasCrashes ?? true), kind);
+    const run = await player.run({ ...opening, moves, untilMs: nowMs });
+    if (run.verdict.status === 'fail' && moves !== opening.moves) break;
+    const choices = pick(choicesAt(run, nowMs, player.challenge?.hasCrashes ?? true), kind);
     moves = [...moves, { ...pick(choices, which), atMs: nowMs + 1 }];
   }
   const script = { ...opening, moves, untilMs: nowMs + plan.lastPauseMs };
@@ -64,8 +64,8 @@ function playerOf(lab: string, position: number): Player {
 }
 
 /** Returns the moves that the page offers, by their kind. Buttons count twice, because faults need work to disturb. */
-function choicesAt(take: PlaygroundRun, atMs: number, hasCrashes: boolean): Choice[][] {
-  const { pieces } = new FilmIndex(take.film).at(atMs * 1000);
+function choicesAt(run: PlaygroundRun, atMs: number, hasCrashes: boolean): Choice[][] {
+  const { pieces } = new FilmIndex(run.film).at(atMs * 1000);
   const machines = pieces.filter((piece) => piece.kind === 'machine');
   const wires = pieces.filter((piece) => piece.kind === 'wire');
   const down = machines.filter(({ outage }) => outage === 'down').map(({ id }) => id);
@@ -75,13 +75,13 @@ function choicesAt(take: PlaygroundRun, atMs: number, hasCrashes: boolean): Choi
     .filter(({ title }) => !down.includes(title))
     .flatMap(({ offers = [] }) => offers.filter(({ isOff }) => isOff !== true))
     .map(({ call, via }): Choice => ({ call, via }));
-  const inFlight = take.messages.filter((one) => one.atMs < atMs && one.endMs > atMs && !one.isLost);
+  const inFlight = run.messages.filter((one) => one.atMs < atMs && one.endMs > atMs && !one.isLost);
   const kinds: Choice[][] = [
     buttons,
     buttons,
     up.map(({ id }) => ({ call: ['crash', id] })),
     wires.filter(({ isCut }) => isCut !== true).map(({ ends }) => ({ call: ['cutLink', ...ends] })),
-    inFlight.map((message) => dropOf(message, take)),
+    inFlight.map((message) => dropOf(message, run)),
     [
       ...down.map((id): Choice => ({ call: ['restart', id] })),
       ...wires

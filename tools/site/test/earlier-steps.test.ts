@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { renderHandout } from '../src/build/handout.ts';
 import { stepsNeededBy } from '../src/page/lab/outline.ts';
 
-const SETTING = { route: '#/lab/kv', routes: new Map(), actionOf: () => undefined, say: String };
+const SETTING = { route: '#/lab/kv', routes: new Map(), actionOf: () => undefined, translate: String };
 
 test.for(['README.md', 'README.zh-CN.md'])(
   "with %s, the store's step 8 rechecks the edge cases, but not the harder faults",

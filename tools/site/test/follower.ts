@@ -33,7 +33,7 @@ export class Follower {
   readonly #nextPauseMs: () => number;
   readonly #opening: readonly Move[];
   #script: Script;
-  #take: PlaygroundRun | undefined;
+  #run: PlaygroundRun | undefined;
   #nowMs: number;
   #time: 'waits for a move' | 'paused' | 'playing';
   #movedAtMs = 0;
@@ -54,7 +54,7 @@ export class Follower {
   async follow(instructions: readonly Instruction[]): Promise<string> {
     try {
       for (const instruction of instructions) await this.#do(instruction);
-      await this.#watch('the goal', (take) => this.#wonAtMs(take));
+      await this.#watch('the goal', (run) => this.#wonAtMs(run));
       return 'won';
     } catch (error) {
       if (!(error instanceof Stuck)) throw error;
@@ -66,8 +66,8 @@ export class Follower {
     if (typeof instruction === 'string') return this.#click(instruction.replace('$1', this.#named));
     if ('waitMs' in instruction) return this.#watch('the clock', () => this.#movedAtMs + instruction.waitMs);
     if ('until' in instruction)
-      return this.#watch(String(instruction.until), (take) => this.#findLine(take, instruction.until));
-    return this.#step((take) => this.#nowMs >= (this.#findLine(take, instruction.stepUntil) ?? Infinity));
+      return this.#watch(String(instruction.until), (run) => this.#findLine(run, instruction.until));
+    return this.#step((run) => this.#nowMs >= (this.#findLine(run, instruction.stepUntil) ?? Infinity));
   }
 
   async #click(name: string): Promise<void> {
@@ -79,40 +79,40 @@ export class Follower {
       ...this.#script,
       moves: withMove(this.#script.moves, this.#opening, action, this.#nowMs),
     };
-    this.#take = undefined;
+    this.#run = undefined;
     this.#movedAtMs = this.#nowMs;
     this.#nowMs += MOVE_MS;
   }
 
   async #actionOf(name: string): Promise<Omit<Move, 'atMs'>> {
-    const take = await this.#runUntil(this.#nowMs);
-    if (take.endMs < this.#nowMs) throw new Stuck(`the run has ended before "${name}"`);
-    if (name.startsWith(DROP)) return this.#dropOf(name.slice(DROP.length), take);
-    const isOn = new FilmIndex(take.film)
+    const run = await this.#runUntil(this.#nowMs);
+    if (run.endMs < this.#nowMs) throw new Stuck(`the run has ended before "${name}"`);
+    if (name.startsWith(DROP)) return this.#dropOf(name.slice(DROP.length), run);
+    const isOn = new FilmIndex(run.film)
       .at(this.#nowMs * 1000)
       .pieces.flatMap((row) => (row.kind === 'row' ? (row.offers ?? []).map((one) => ({ ...one, row })) : []))
       .some(({ row, label, isOff }) => `${row.title}: ${label}`.startsWith(name) && isOff !== true);
     const common = commonAction(name);
     if (common === undefined && !isOn) throw new Stuck(`"${name}" can't be pressed`);
-    return common ?? offeredAction(take, this.#nowMs, name);
+    return common ?? offeredAction(run, this.#nowMs, name);
   }
 
-  #dropOf(label: string, take: PlaygroundRun): Omit<Move, 'atMs'> {
-    const reply = take.messages.find(
+  #dropOf(label: string, run: PlaygroundRun): Omit<Move, 'atMs'> {
+    const reply = run.messages.find(
       ({ id, isReply, atMs, endMs }) =>
-        isReply && atMs <= this.#nowMs && this.#nowMs < endMs && take.film.labels?.[id]?.startsWith(label),
+        isReply && atMs <= this.#nowMs && this.#nowMs < endMs && run.film.labels?.[id]?.startsWith(label),
     );
     if (reply === undefined) throw new Stuck(`no reply to "${label}" is on its way`);
     // A click on a message pauses.
     this.#time = 'paused';
-    return dropOf(reply, take);
+    return dropOf(reply, run);
   }
 
   #hesitate(): void {
     if (this.#time === 'playing') this.#nowMs += Math.round(this.#nextPauseMs() / SLOWDOWN);
   }
 
-  async #watch(what: string, find: (take: PlaygroundRun) => number | undefined): Promise<void> {
+  async #watch(what: string, find: (run: PlaygroundRun) => number | undefined): Promise<void> {
     const aheadMs = this.#time === 'playing' ? [PATIENCE_MS / 6, PATIENCE_MS / 2, PATIENCE_MS] : [0];
     for (const untilMs of aheadMs.map((ms) => this.#nowMs + ms)) {
       const atMs = find(await this.#runUntil(untilMs)) ?? Infinity;
@@ -121,27 +121,27 @@ export class Follower {
     throw new Stuck(`the player waits in vain for ${what}, while time ${this.#time}`);
   }
 
-  async #step(isThere: (take: PlaygroundRun) => boolean): Promise<void> {
+  async #step(isThere: (run: PlaygroundRun) => boolean): Promise<void> {
     this.#hesitate();
     this.#time = 'paused';
-    const take = await this.#runUntil(this.#nowMs + PATIENCE_MS / 6);
-    while (!isThere(take)) {
-      if (this.#nowMs >= take.endMs) throw new Stuck('"Next event" never gets there');
-      this.#nowMs = nextEventMs(linesOf(take), this.#nowMs, take.endMs);
+    const run = await this.#runUntil(this.#nowMs + PATIENCE_MS / 6);
+    while (!isThere(run)) {
+      if (this.#nowMs >= run.endMs) throw new Stuck('"Next event" never gets there');
+      this.#nowMs = nextEventMs(linesOf(run), this.#nowMs, run.endMs);
     }
   }
 
   /** Prefers the latest line that the list already has. */
-  #findLine(take: PlaygroundRun, pattern: RegExp): number | undefined {
+  #findLine(run: PlaygroundRun, pattern: RegExp): number | undefined {
     const line =
-      take.news.findLast(({ atMs, text }) => atMs <= this.#nowMs && pattern.test(text)) ??
-      take.news.find(({ text }) => pattern.test(text));
+      run.news.findLast(({ atMs, text }) => atMs <= this.#nowMs && pattern.test(text)) ??
+      run.news.find(({ text }) => pattern.test(text));
     this.#named = pattern.exec(line?.text ?? '')?.[1] ?? this.#named;
     return line?.atMs;
   }
 
-  #wonAtMs(take: PlaygroundRun): number | undefined {
-    return this.#player.challenge && solvedAt(this.#player.challenge, take);
+  #wonAtMs(run: PlaygroundRun): number | undefined {
+    return this.#player.challenge && solvedAt(this.#player.challenge, run);
   }
 
   async #hasWon(): Promise<boolean> {
@@ -149,8 +149,8 @@ export class Follower {
   }
 
   async #runUntil(atMs: number): Promise<PlaygroundRun> {
-    if (this.#take !== undefined && this.#script.untilMs > atMs) return this.#take;
+    if (this.#run !== undefined && this.#script.untilMs > atMs) return this.#run;
     this.#script = { ...this.#script, untilMs: atMs + 1 };
-    return (this.#take = await this.#player.run(this.#script));
+    return (this.#run = await this.#player.run(this.#script));
   }
 }

@@ -11,8 +11,8 @@ const LESSONS = lessonsOf(LABS);
 const wordsIn = (text = ''): number => text.split(/\s+/).filter(Boolean).length;
 
 /** The numbers that the course's two writers show. */
-function countersAt(take: Clip['take'], atMs: number): Map<string, number> {
-  const answers = find({ id: 'answer c[14]', text: '. = \\d+' }, sceneElementsAt(take, atMs));
+function countersAt(run: Clip['take'], atMs: number): Map<string, number> {
+  const answers = find({ id: 'answer c[14]', text: '. = \\d+' }, sceneElementsAt(run, atMs));
   return new Map(answers.map((one) => [one.id, Number(String(Reflect.get(one, 'text')).slice(4))]));
 }
 
@@ -39,9 +39,9 @@ describe.each([...LESSONS])('the lesson of %s', (id, lesson) => {
     const { clips } = await recordLesson(LABS, id, lesson);
     for (const [i, { take, targets }] of clips.entries()) {
       const { caption, claims, clicks, points = clicks } = scenes[i] as Scene;
-      const things = sceneElementsAt(take, take.endMs);
+      const elements = sceneElementsAt(take, take.endMs);
       expect(
-        claims.filter((claim) => !holds(claim, things)),
+        claims.filter((claim) => !holds(claim, elements)),
         caption,
       ).toEqual([]);
       expect(targets.length > 0, caption).toBe(points !== undefined);

@@ -16,7 +16,7 @@ test.each(['md', 'zh-CN.md'])('the page of limits ends README.%s, and links to i
     route: '#/lab/toy',
     routes: new Map([['raft', '#/lab/raft']]),
     actionOf: () => undefined,
-    say: (text) => text,
+    translate: (text) => text,
   });
   expect(html).toContain('<a href="#/lab/toy/calls">own</a> <a href="#/lab/raft/ranges">other</a>');
   expect(html).toContain('<h3 id="h-calls">Calls</h3><p>6 calls</p>');
@@ -27,7 +27,7 @@ test("a handout gets the limits that it shares with a lab that the site doesn't 
   for (const lab of ['toy', 'raft']) mkdirSync(join(folder, lab));
   writeFileSync(join(folder, 'toy/README.md'), '# Toy\n\n[shared](../raft/limits.md)\n');
   writeFileSync(join(folder, 'raft/limits.md'), '# Limits\n\n6 calls\n');
-  const setting = { route: '#/lab/toy', routes: new Map(), actionOf: () => undefined, say: String };
+  const setting = { route: '#/lab/toy', routes: new Map(), actionOf: () => undefined, translate: String };
   const { html } = renderDocument(join(folder, 'toy/README.md'), setting);
   expect(html).toMatch(/<a href="#\/lab\/toy\/limits-page">shared[^]*6 calls/);
 });
@@ -46,7 +46,7 @@ test.each([
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'README.md');
   writeFileSync(path, `**1. Ask.** How?\n\n<details><summary>${name}</summary>\n\n- Retry.\n\n</details>\n`);
-  const setting = { route: '#/lab/toy', routes: new Map(), actionOf: () => undefined, say: String };
+  const setting = { route: '#/lab/toy', routes: new Map(), actionOf: () => undefined, translate: String };
   const [page] = renderHandout({ title: 'Toy', path, original: path, parts: [], starter: {} }, setting).pages;
   expect(page?.step?.hasHints).toBe(isHint);
   expect(page?.html.includes('<details class="design">')).toBe(!isHint);
@@ -68,7 +68,7 @@ describe.each([
       path,
       `**1. Ask.** How?\n\n<details><summary>One design</summary>\n\n${link}\n\n</details>\n`,
     );
-    const setting = { route: '#/lab/toy', routes: new Map(), actionOf: () => undefined, say: String };
+    const setting = { route: '#/lab/toy', routes: new Map(), actionOf: () => undefined, translate: String };
     return renderHandout({ title: 'Toy', path, original: path, parts: [], starter: {} }, setting);
   }
 

@@ -33,12 +33,9 @@ for (const lab of Object.keys(SOLUTIONS)) {
       const { id, bug } = challenge;
       test(`${lab}'s ${id} never fails our step ${step}, and is solved there unless it needs a bug`, async () => {
         const [untilMs = 0, ...clicks] = RETIMED[`${lab} ${id}`] ?? SOLUTIONS[lab]?.[id] ?? [];
-        const take = await new Player(lab, id, await codeOfFiles(lab, after)).play(
-          clicks,
-          untilMs + SLACK_MS,
-        );
-        expect(take.verdict.status === 'fail' && take.verdict.message).toBe(false);
-        expect(solvedAt(challenge, take) !== undefined).toBe(bug === undefined);
+        const run = await new Player(lab, id, await codeOfFiles(lab, after)).play(clicks, untilMs + SLACK_MS);
+        expect(run.verdict.status === 'fail' && run.verdict.message).toBe(false);
+        expect(solvedAt(challenge, run) !== undefined).toBe(bug === undefined);
       });
     }
   }

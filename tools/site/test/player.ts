@@ -100,8 +100,8 @@ function layerOf(id: string): Promise<Implementation> {
   return LAYERS.getOrInsertComputed(id, () => codeOf(id));
 }
 
-function actionIn(take: PlaygroundRun, atMs: number, name: string): Omit<Move, 'atMs'> {
-  const message = take.messages.find((one) => name === `Drop ${one.from} → ${one.to}` && one.endMs > atMs);
-  if (message !== undefined) return dropOf(message, take);
-  return offeredAction(take, atMs, name);
+function actionIn(run: PlaygroundRun, atMs: number, name: string): Omit<Move, 'atMs'> {
+  const message = run.messages.find((one) => name === `Drop ${one.from} → ${one.to}` && one.endMs > atMs);
+  if (message !== undefined) return dropOf(message, run);
+  return offeredAction(run, atMs, name);
 }

@@ -17,15 +17,15 @@ const piecesAt = ({ film }: PlaygroundRun, atMs: number): readonly Piece<string>
   new FilmIndex(film).at(atMs * 1000).pieces;
 
 /** Keeps what a page shows of a recording. Raft's messages are in its paper, but the others would reveal a design. */
-function recordingOf(lab: string, take: PlaygroundRun): PlaygroundRun {
-  const { film, verdict, messages, endMs } = take;
+function recordingOf(lab: string, run: PlaygroundRun): PlaygroundRun {
+  const { film, verdict, messages, endMs } = run;
   const frames = film.frames.map((frame) => ({
     ...frame,
     parts: frame.parts.map((piece) => (piece.kind === 'row' ? { ...piece, offers: undefined } : piece)),
   }));
-  const shown = JSON.stringify([frames, film.labels, take.news, take.moves]);
+  const shown = JSON.stringify([frames, film.labels, run.news, run.moves]);
   return {
-    ...take,
+    ...run,
     failure: undefined,
     happenings: undefined,
     film: { ...film, frames },
@@ -35,7 +35,7 @@ function recordingOf(lab: string, take: PlaygroundRun): PlaygroundRun {
       verdict.status === 'pass'
         ? verdict
         : { status: 'fail', kind: verdict.kind, property: verdict.property, atMs: endMs, message: '' },
-    phrases: take.phrases.filter(([text]) => shown.includes(JSON.stringify(text))),
+    phrases: run.phrases.filter(([text]) => shown.includes(JSON.stringify(text))),
   };
 }
 
@@ -46,30 +46,27 @@ describe.each(Object.keys(SOLUTIONS))('the playground of %s', (lab) => {
     const recordings: Record<string, PlaygroundRun> = {};
     for (const challenge of challenges) {
       const [untilMs = 0, ...clicks] = SOLUTIONS[lab]?.[challenge.id] ?? [];
-      const take = await new Player(lab, challenge.id).play(clicks, untilMs);
-      expect(solvedAt(challenge, take), challenge.id).toBeLessThanOrEqual(take.endMs);
-      expect(take.verdict.status, challenge.id).toBe(challenge.bug === undefined ? 'pass' : 'fail');
-      recordings[challenge.id] = recordingOf(lab, take);
+      const run = await new Player(lab, challenge.id).play(clicks, untilMs);
+      expect(solvedAt(challenge, run), challenge.id).toBeLessThanOrEqual(run.endMs);
+      expect(run.verdict.status, challenge.id).toBe(challenge.bug === undefined ? 'pass' : 'fail');
+      recordings[challenge.id] = recordingOf(lab, run);
     }
     const text = JSON.stringify(recordings).replace(/\{"(?:atMs|atUs|id|node)"/g, '\n$&');
     await expect(`${text}\n`).toMatchFileSnapshot(join(labOf(lab).folder, 'picture/recordings.json'));
   });
 
   test('waiting solves no challenge', { tags: 'ci' }, async () => {
-    const take = await new Player(lab).play([], 2_500);
-    expect(take.verdict).toEqual({ status: 'pass' });
-    expect(challenges.filter((one) => solvedAt(one, take) !== undefined)).toEqual([]);
+    const run = await new Player(lab).play([], 2_500);
+    expect(run.verdict).toEqual({ status: 'pass' });
+    expect(challenges.filter((one) => solvedAt(one, run) !== undefined)).toEqual([]);
   });
 
   test("the solution to a challenge with a bug doesn't work without the bug", { tags: 'ci' }, async () => {
     for (const challenge of challenges.filter(({ bug }) => bug !== undefined)) {
       const [untilMs = 0, ...clicks] = SOLUTIONS[lab]?.[challenge.id] ?? [];
       const script = await new Player(lab, challenge.id).script(clicks, untilMs);
-      const take = await new Player(lab, challenge.id, await codeOf(lab)).run(script);
-      expect([take.verdict, solvedAt(challenge, take)], challenge.id).toEqual([
-        { status: 'pass' },
-        undefined,
-      ]);
+      const run = await new Player(lab, challenge.id, await codeOf(lab)).run(script);
+      expect([run.verdict, solvedAt(challenge, run)], challenge.id).toEqual([{ status: 'pass' }, undefined]);
     }
   });
 
@@ -190,8 +187,8 @@ test.each<[string, string, string, readonly Click[]]>([
   ['primary-backup', 'held-reply', 'the backup acknowledges', [[120, 'client 1: Append']]],
 ])("%s's %s isn't solved if %s", async (lab, id, _, clicks) => {
   const player = new Player(lab, id);
-  const take = await player.play(clicks, lab === 'raft' ? 1_000 : 3_500);
-  expect(player.challenge && solvedAt(player.challenge, take)).toBeUndefined();
+  const run = await player.play(clicks, lab === 'raft' ? 1_000 : 3_500);
+  expect(player.challenge && solvedAt(player.challenge, run)).toBeUndefined();
   expect(player.challenge?.id).toBe(id);
 });
 
@@ -256,7 +253,7 @@ test.each([
 });
 
 test('a kv server keeps its log in a crash, and applies it again after its restart', async () => {
-  const take = await new Player('kv').play(
+  const run = await new Player('kv').play(
     [
       [250, 'c1: Append'],
       [800, 'Crash n2'],
@@ -265,7 +262,7 @@ test('a kv server keeps its log in a crash, and applies it again after its resta
     1_500,
   );
   const rowAt = (atMs: number) => {
-    const row = piecesAt(take, atMs).find((piece) => piece.kind === 'row' && piece.title === 'n2');
+    const row = piecesAt(run, atMs).find((piece) => piece.kind === 'row' && piece.title === 'n2');
     return row?.kind === 'row' && [row.note, row.chips.find(({ text }) => text === '+ a')?.look];
   };
   expect([790, 850, 902, 1_500].map(rowAt)).toEqual([

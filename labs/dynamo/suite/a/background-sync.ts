@@ -24,7 +24,7 @@ const absent = defineTest<Cluster>({
     await cluster.sleep(2000);
     await cluster.settle([]);
     cluster.split([writer]);
-    await cluster.look([CART]);
+    await cluster.readEverywhere([CART]);
   },
 });
 
@@ -48,7 +48,7 @@ const forwarded = defineTest<Cluster>({
       await cluster.settle([]);
     });
     cluster.split([relay], [late]);
-    await cluster.look([CART]);
+    await cluster.readEverywhere([CART]);
   },
 });
 
@@ -71,7 +71,7 @@ const slow = defineTest<Cluster>({
       await world.sleep(SETTLE_MS + SLOW_OPERATIONS * 2 * LINK_MS);
     });
     cluster.split([cluster.at(0)]);
-    await cluster.look([CART]);
+    await cluster.readEverywhere([CART]);
   },
 });
 
@@ -96,7 +96,7 @@ const changedInFlight = defineTest<Cluster>({
     }
     await cluster.settle([]);
     cluster.split([writer]);
-    await cluster.look(keys);
+    await cluster.readEverywhere(keys);
   },
 });
 
@@ -118,7 +118,7 @@ const unsent = defineTest<Cluster>({
     await cluster.world.sleep(SETTLE_MS);
     await cluster.settle([]);
     cluster.split([writer]);
-    await cluster.look([CART]);
+    await cluster.readEverywhere([CART]);
   },
 });
 

@@ -23,9 +23,9 @@ const merged = defineTest<Cluster>({
     cluster.split([left], [right, third]);
     for (const server of [left, right]) await cluster.put(server, CART, await cluster.read(server, CART));
     await cluster.settle([CART]);
-    const look = await cluster.read(third, CART);
-    if (look?.values.length === 2) cluster.world.reached(BOTH);
-    await cluster.put(third, CART, look);
+    const read = await cluster.read(third, CART);
+    if (read?.values.length === 2) cluster.world.reached(BOTH);
+    await cluster.put(third, CART, read);
     await cluster.settle([CART]);
   },
 });
@@ -44,10 +44,10 @@ const unseen = defineTest<Cluster>({
     const server = cluster.at(0);
     await cluster.ready();
     await cluster.put(server, CART);
-    const look = await cluster.read(server, CART);
-    for (const seen of [look, look, undefined]) await cluster.put(server, CART, seen);
+    const read = await cluster.read(server, CART);
+    for (const seen of [read, read, undefined]) await cluster.put(server, CART, seen);
     await cluster.settle([CART]);
-    await cluster.remove(server, CART, look);
+    await cluster.remove(server, CART, read);
     await cluster.settle([CART]);
   },
 });
@@ -109,7 +109,7 @@ const aheadAndBehind = defineTest<Cluster>({
     cluster.split([first], [second]);
     await cluster.put(first, CART, older);
     const newer = await cluster.read(first, CART);
-    for (const look of [newer, older]) await cluster.put(second, CART, look);
+    for (const read of [newer, older]) await cluster.put(second, CART, read);
     await cluster.settle([CART]);
   },
 });

@@ -15,18 +15,18 @@ export const restart = defineTest<Cluster>({
   disk: slowDisk,
   async run(cluster) {
     const server = cluster.at(0);
-    const lookAfterCrash = async (key: string): Promise<void> => {
+    const readAfterCrash = async (key: string): Promise<void> => {
       cluster.crash(server);
       cluster.restart(server);
       await cluster.ready();
-      await cluster.look([key]);
+      await cluster.readEverywhere([key]);
     };
     await cluster.ready();
     for (const key of keyNames(4)) {
       await Promise.all([cluster.put(server, key), cluster.put(server, key)]);
-      await lookAfterCrash(key);
+      await readAfterCrash(key);
       await cluster.remove(server, key, await cluster.read(server, key));
-      await lookAfterCrash(key);
+      await readAfterCrash(key);
     }
   },
 });

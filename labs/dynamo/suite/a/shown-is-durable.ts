@@ -28,9 +28,9 @@ export const shownIsDurable = defineTest<Cluster>({
       cluster.crash(first);
       cluster.restart(first);
       await Promise.all([writing, cluster.ready()]);
-      const look = (await looking) ?? (await cluster.read(second, key));
+      const read = (await looking) ?? (await cluster.read(second, key));
       await cluster.put(first, key);
-      await cluster.put(second, key, look);
+      await cluster.put(second, key, read);
     }
     await cluster.settle(Array.from({ length: 12 }, (_, round) => `k${round}`));
   },
@@ -53,7 +53,7 @@ export const sentIsDurable = defineTest<Cluster>({
     const writer = cluster.at(0);
     await cluster.ready();
     await cluster.put(writer, CART);
-    cluster.patience = { withinMs: SETTLE_MS, everyMs: 10 };
+    cluster.waitLimits = { withinMs: SETTLE_MS, everyMs: 10 };
     world.useDisk(writer, disk({ writeMs: [STALL_MS, STALL_MS], survival: 0 }));
     const writing = cluster.put(writer, CART);
     await world.sleep(STALL_MS - 100);

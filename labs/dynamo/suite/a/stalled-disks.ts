@@ -27,7 +27,7 @@ const changed = defineTest<Cluster>({
     const { world } = cluster;
     const writer = cluster.at(0);
     await cluster.ready();
-    cluster.patience = { withinMs: SETTLE_MS, everyMs: 10 };
+    cluster.waitLimits = { withinMs: SETTLE_MS, everyMs: 10 };
     world.useDisk(writer, disk({ writeMs: [1000, 1000], survival: 0 }));
     const first = cluster.put(writer, CART);
     await world.sleep(100);
@@ -36,12 +36,12 @@ const changed = defineTest<Cluster>({
     const second = cluster.put(writer, CART);
     await world.sleep(600);
     cluster.crash(writer);
-    const [look] = await Promise.all([looking, first, second]);
+    const [read] = await Promise.all([looking, first, second]);
     cluster.split([writer]);
     world.useDisk(writer, disk());
     await reboot(cluster, [writer]);
     await cluster.put(writer, CART);
-    await cluster.put(writer, CART, look);
+    await cluster.put(writer, CART, read);
     await cluster.settle([CART]);
   },
 });

@@ -55,14 +55,14 @@ const anew = defineTest<Cluster>({
 
 /** Writes the key three times and removes it, and waits for the cleanup. Returns what clients read after each write. */
 async function writeAndForget(cluster: Cluster, server: string): Promise<(ClientRead | undefined)[]> {
-  const looks: (ClientRead | undefined)[] = [];
+  const reads: (ClientRead | undefined)[] = [];
   for (let i = 0; i < 3; i++) {
-    await cluster.put(server, CART, looks.at(-1));
-    looks.push(await cluster.read(server, CART));
+    await cluster.put(server, CART, reads.at(-1));
+    reads.push(await cluster.read(server, CART));
   }
-  await cluster.remove(server, CART, looks.at(-1));
+  await cluster.remove(server, CART, reads.at(-1));
   await awaitCleanup(cluster);
-  return looks;
+  return reads;
 }
 
 const oldContexts = defineTest<Cluster>({
@@ -77,7 +77,7 @@ const oldContexts = defineTest<Cluster>({
   async run(cluster) {
     const server = cluster.at(0);
     await cluster.ready();
-    for (const look of await writeAndForget(cluster, server)) await cluster.put(server, CART, look);
+    for (const read of await writeAndForget(cluster, server)) await cluster.put(server, CART, read);
     await cluster.settle([CART]);
   },
 });
@@ -96,10 +96,10 @@ const clockRestarts = defineTest<Cluster>({
     await cluster.ready();
     // The old writes happen later in their boot than the new one does.
     await cluster.sleep(1000);
-    const looks = await writeAndForget(cluster, server);
+    const reads = await writeAndForget(cluster, server);
     await reboot(cluster, [server]);
     await cluster.put(server, CART);
-    await cluster.put(server, CART, looks.at(-1));
+    await cluster.put(server, CART, reads.at(-1));
     await cluster.settle([CART]);
   },
 });
@@ -118,7 +118,7 @@ const manyRestarts = defineTest<Cluster>({
       await reboot(cluster, [server]);
       await cluster.put(server, CART, await cluster.read(server, CART));
     }
-    await cluster.look([CART]);
+    await cluster.readEverywhere([CART]);
   },
 });
 

@@ -62,7 +62,7 @@ export const costOfARestart = defineTest<Cluster>({
       of: 'bytes',
     });
     isolateAll(cluster);
-    await cluster.look(changed);
+    await cluster.readEverywhere(changed);
   },
 });
 
@@ -88,6 +88,6 @@ export const comparedIsDurable = defineTest<Cluster>({
     cluster.crash(stalled);
     await cluster.settle([]);
     isolateAll(cluster);
-    await cluster.look([CART]);
+    await cluster.readEverywhere([CART]);
   },
 });

@@ -24,7 +24,7 @@ const comparedLater = defineTest<Cluster>({
       await cluster.sleep(2000);
       await cluster.settle([]);
       isolateAll(cluster);
-      await cluster.look(keys);
+      await cluster.readEverywhere(keys);
     }
   },
 });
@@ -90,15 +90,15 @@ const twoKeys = defineTest<Cluster>({
     await cluster.ready();
     await cluster.put(server, 'quiet');
     for (let i = 0; i < 4; i++) await cluster.put(server, 'busy', await cluster.read(server, 'busy'));
-    const looks = await Promise.all(keys.map((key) => cluster.read(server, key)));
+    const reads = await Promise.all(keys.map((key) => cluster.read(server, key)));
     for (const [i, key] of keys.entries()) {
-      await cluster.remove(server, key, looks[i]);
+      await cluster.remove(server, key, reads[i]);
       await cluster.sleep(2000);
     }
     await awaitCleanup(cluster);
     for (const [i, key] of keys.entries()) {
       await cluster.put(server, key);
-      await cluster.put(server, key, looks[i]);
+      await cluster.put(server, key, reads[i]);
     }
     await cluster.settle(keys);
   },

@@ -56,10 +56,10 @@ const oldTombstone = defineTest<Cluster>({
     const putAll = (): Promise<unknown> => Promise.all(keys.map((key) => cluster.put(writer, key)));
     await cluster.ready();
     await putAll();
-    const looks = await Promise.all(keys.map((key) => cluster.read(writer, key)));
+    const reads = await Promise.all(keys.map((key) => cluster.read(writer, key)));
     cluster.split([cluster.at(3)], [cluster.at(4)]);
     cluster.expectAnswers([]);
-    await Promise.all(keys.map((key, i) => cluster.remove(writer, key, looks[i])));
+    await Promise.all(keys.map((key, i) => cluster.remove(writer, key, reads[i])));
     await cluster.sleep(1000);
     await putAll();
     await cluster.sleep(1000);
@@ -121,7 +121,7 @@ const lateAcknowledgement = defineTest<Cluster>({
     await cluster.sleep(2000);
     cluster.network.use(compose(labrpc(), trap.model));
     cluster.network.heal();
-    for (let looks = 0; looks < 100 && trap.hits.length === 0; looks++) await cluster.sleep(10);
+    for (let reads = 0; reads < 100 && trap.hits.length === 0; reads++) await cluster.sleep(10);
     await cluster.setMembers(owner, cluster.servers, 1);
     await cluster.sleep(400);
     await cluster.world.uncut(() => cluster.setMembers(spare, [writer, owner], 2));

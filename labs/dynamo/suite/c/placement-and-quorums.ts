@@ -65,7 +65,7 @@ const overlap = defineTest<Cluster>({
       const key = `k${round % 4}`;
       const server = cluster.at(round);
       await cluster.put(server, key, await cluster.read(server, key));
-      await cluster.look([key]);
+      await cluster.readEverywhere([key]);
     }
   },
 });
@@ -103,7 +103,7 @@ const slowOwners = defineTest<Cluster>({
     await cluster.put(cluster.at(0), 'k');
     await cluster.settle([]);
     cluster.network.use(uniformDelay(70, 70));
-    await cluster.look(['k']);
+    await cluster.readEverywhere(['k']);
   },
 });
 

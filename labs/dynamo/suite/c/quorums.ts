@@ -27,7 +27,7 @@ const lagging = defineTest<Cluster>({
         cluster.network.use(slowLinks(far, LAG_MS));
         await cluster[change](writer, CART, await cluster.read(writer, CART));
         cluster.network.use(slowLinks(near, LAG_MS));
-        await cluster.look([CART]);
+        await cluster.readEverywhere([CART]);
       }
     }
   },
@@ -49,9 +49,9 @@ const differing = defineTest<Cluster>({
     cluster.network.use(compose(slowDirection(left, right, LAG_MS), slowDirection(right, left, LAG_MS)));
     await Promise.all([cluster.put(left, CART), cluster.put(right, CART)]);
     cluster.network.use(slowLinks([middle], LAG_MS));
-    const look = await cluster.read(left, CART, cluster.nextSettled());
-    await cluster.put(left, CART, look);
-    await cluster.look([CART]);
+    const read = await cluster.read(left, CART, cluster.nextSettled());
+    await cluster.put(left, CART, read);
+    await cluster.readEverywhere([CART]);
   },
 });
 
@@ -69,14 +69,14 @@ const ownerAway = defineTest<Cluster>({
     // Code may favor some owners, so each one takes a turn.
     for (const [i, away] of cluster.servers.entries()) {
       const [first, second] = [cluster.at(i + 1), cluster.at(i + 2)];
-      cluster.patience = CONTRACT_WAIT;
+      cluster.waitLimits = CONTRACT_WAIT;
       await cluster.put(first, CART);
-      const look = await cluster.read(away, CART);
+      const read = await cluster.read(away, CART);
       cluster.split([away]);
       await cluster.put(first, CART, await cluster.read(second, CART));
       await cluster.remove(second, CART, await cluster.read(first, CART));
       await healDuring(cluster, away, () =>
-        Promise.all([cluster.read(away, CART), cluster.put(away, CART), cluster.remove(away, CART, look)]),
+        Promise.all([cluster.read(away, CART), cluster.put(away, CART), cluster.remove(away, CART, read)]),
       );
       await cluster.settle([CART]);
     }
@@ -94,7 +94,7 @@ const durable = defineTest<Cluster>({
   settings: { copies: 2, quorum: 2, tracesCausality: true },
   async run(cluster) {
     await cluster.ready();
-    cluster.patience = { ...CONTRACT_WAIT, withinMs: SETTLE_MS };
+    cluster.waitLimits = { ...CONTRACT_WAIT, withinMs: SETTLE_MS };
     for (const slow of cluster.servers) {
       cluster.world.useDisk(slow, disk({ writeMs: [LAG_MS, LAG_MS] }));
       await cluster.put(cluster.at(0), CART);

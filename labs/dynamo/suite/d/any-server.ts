@@ -40,7 +40,7 @@ const counterAlone = defineTest<Cluster>({
     for (const server of cluster.servers) await add(server, 1);
     await cluster.settleData(['visits']);
     isolateAll(cluster);
-    cluster.patience = { ...CONTRACT_WAIT, withinMs: SETTLE_MS };
+    cluster.waitLimits = { ...CONTRACT_WAIT, withinMs: SETTLE_MS };
     for (const server of cluster.servers) {
       cluster.world.useDisk(server, disk({ writeMs: [10, 10], survival: 0 }));
       await Promise.all([add(server, 10), add(server, 100)]);
@@ -70,7 +70,7 @@ const set = defineTest<Cluster>({
     await cluster.settleData([CART]);
     for (const server of servers) await cluster.update(server, CART, { kind: 'erase', member: server });
     await cluster.settle([]);
-    for (const { members } of await cluster.lookAtData([CART]))
+    for (const { members } of await cluster.readDataEverywhere([CART]))
       world.bound('duplicate set members', members.length - new Set(members).size, { atMost: 0 });
     await boundData(cluster, CART, () => ({ kind: 'insert', member: 'lamp' }));
   },

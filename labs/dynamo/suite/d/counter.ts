@@ -39,6 +39,6 @@ export const counterSize = defineTest<Cluster>({
   async run(cluster) {
     await cluster.ready();
     await boundData(cluster, 'visits', () => ({ kind: 'add', amount: 1 }));
-    await cluster.lookAtData(['visits']);
+    await cluster.readDataEverywhere(['visits']);
   },
 });

@@ -111,7 +111,7 @@ export class DataWorkload implements Workload {
     return this.#cluster.readData(server, key ?? counter);
   }
 
-  async look({ cluster }: Stage, servers: readonly NodeId[]): Promise<void> {
+  async readKeys({ cluster }: Stage, servers: readonly NodeId[]): Promise<void> {
     const settled = cluster.nextSettled();
     for (const key of [...Object.values(this.#keys), 'missing']) {
       const answers = await Promise.all(servers.map((server) => cluster.readData(server, key, settled)));
@@ -126,7 +126,7 @@ export class DataWorkload implements Workload {
   }
 
   glance(stage: Stage): Promise<void> {
-    return this.look(stage, this.#cluster.servers);
+    return this.readKeys(stage, this.#cluster.servers);
   }
 
   /** Does nothing, because a set may keep its erased members for a while. Only {@link clear} measures the disks. */
@@ -141,7 +141,7 @@ export class DataWorkload implements Workload {
     await stage.each(erased, (member) => this.#update(server, { kind: 'erase', member }));
     await this.#update(server, { kind: 'assign', value: this.#value() });
     await stage.cleanUp();
-    await this.look(stage, cluster.servers);
+    await this.readKeys(stage, cluster.servers);
     const members = this.#members.reduce(
       (sum, member) => sum + MEMBER_BYTES + MEMBER_COPIES * member.length,
       0,

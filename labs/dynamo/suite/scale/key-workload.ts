@@ -69,7 +69,7 @@ export class KeyWorkload implements Workload {
    * The state of the key to which clients repeatedly write the same value: its expected number of versions, and its
    * last read.
    */
-  #equal: { count: number; look?: ClientRead } = { count: 0 };
+  #equal: { count: number; read?: ClientRead } = { count: 0 };
 
   constructor(cluster: Cluster, plan: Plan, isFrugal: boolean) {
     this.#cluster = cluster;
@@ -92,7 +92,7 @@ export class KeyWorkload implements Workload {
     for (const i of below(FEW)) {
       const key = this.#use(`overlap${i}`);
       await this.#replace(cluster.at(step.busy + i), key);
-      await cluster.look([key]);
+      await cluster.readEverywhere([key]);
     }
     stage.apply();
   }
@@ -109,10 +109,10 @@ export class KeyWorkload implements Workload {
     const crowded = this.#use('crowded');
     const known = this.#keys.get(crowded);
     await stage.each(below(scale.versions), (i) => cluster.put(serverFor(i), crowded, known));
-    const { look } = this.#equal;
+    const { read } = this.#equal;
     const count = 1 + (this.#steps % 2);
     await stage.each(below(count), (i) =>
-      cluster.writeText(serverFor(i), this.#name('equal'), this.#plan.text, look),
+      cluster.writeText(serverFor(i), this.#name('equal'), this.#plan.text, read),
     );
     this.#equal = { count };
   }
@@ -122,28 +122,28 @@ export class KeyWorkload implements Workload {
     // Change the first and last keys of the batch, because a server forwards those first and last.
     const changed = this.#batch.filter((_, i, all) => i < 2 * FEW || i === all.length - 1);
     await stage.each(changed, async (key, i) => {
-      const look = await cluster.read(among(servers, step.busy + i), key);
+      const read = await cluster.read(among(servers, step.busy + i), key);
       const server = among(servers, step.busy + i + (i >> 1));
-      if (i % 2 === 1) await cluster.remove(server, key, look);
-      else if (i !== 2) await cluster.put(server, key, look, this.#bytes(stage, i));
+      if (i % 2 === 1) await cluster.remove(server, key, read);
+      else if (i !== 2) await cluster.put(server, key, read, this.#bytes(stage, i));
     });
     await stage.each(this.#steps === 1 ? [] : FATES, (fate, i) => {
       const key = this.#name(`${fate}${this.#steps - 1}`);
-      const [server, look] = [among(servers.toReversed(), i), this.#keys.get(key)];
-      return fate === 'removed' ? cluster.remove(server, key, look) : cluster.put(server, key, look);
+      const [server, read] = [among(servers.toReversed(), i), this.#keys.get(key)];
+      return fate === 'removed' ? cluster.remove(server, key, read) : cluster.put(server, key, read);
     });
     if (this.#oldest !== undefined)
       await cluster.put(among(servers, step.busy), this.#use('busy'), this.#oldest);
   }
 
-  /** Replaces or removes every key of the step. Call this after {@link look}. */
+  /** Replaces or removes every key of the step. Call this after {@link readKeys}. */
   async changeAll(stage: Stage, server: NodeId): Promise<void> {
     const { cluster } = stage;
     await stage.each(this.#batch, (key, i) => {
-      const look = this.#keys.get(key);
+      const read = this.#keys.get(key);
       return i % 3 === 0
-        ? cluster.remove(server, key, look)
-        : cluster.put(server, key, look, this.#bytes(stage, i));
+        ? cluster.remove(server, key, read)
+        : cluster.put(server, key, read, this.#bytes(stage, i));
     });
   }
 
@@ -153,10 +153,10 @@ export class KeyWorkload implements Workload {
 
   request(server: NodeId, turn: number): Promise<unknown> {
     const key = this.#use(`small${turn % 4}`);
-    const look = this.#keys.get(key);
+    const read = this.#keys.get(key);
     if (turn % 4 === 1) return this.#cluster.read(server, key);
-    const isRemoval = turn % 4 === 3 && look !== undefined && look.values.length > 0;
-    return isRemoval ? this.#cluster.remove(server, key, look) : this.#cluster.put(server, key, look);
+    const isRemoval = turn % 4 === 3 && read !== undefined && read.values.length > 0;
+    return isRemoval ? this.#cluster.remove(server, key, read) : this.#cluster.put(server, key, read);
   }
 
   read(server: NodeId, turn: number): Promise<unknown> {
@@ -165,7 +165,7 @@ export class KeyWorkload implements Workload {
     return this.#cluster.read(server, marker ?? this.#name(turn % 2 === 0 ? 'busy' : other));
   }
 
-  async look(
+  async readKeys(
     stage: Stage,
     servers: readonly NodeId[],
     keys: readonly string[] = [...this.#keys.keys()],
@@ -183,14 +183,14 @@ export class KeyWorkload implements Workload {
         some.map(async ({ key, server }) => this.#keys.set(key, await cluster.read(server, key, settled))),
       );
     }
-    await Promise.all(servers.map((server) => this.#lookAtEqualValues(server)));
+    await Promise.all(servers.map((server) => this.#readEqualValues(server)));
     this.#oldest ??= this.#keys.get(this.#name('busy'));
   }
 
   glance(stage: Stage): Promise<void> {
     const keys = [...this.#keys.keys()];
     const stride = Math.ceil(keys.length / SAMPLE);
-    return this.look(
+    return this.readKeys(
       stage,
       this.#cluster.servers,
       keys.filter((_, i) => i % stride === 0),
@@ -205,7 +205,7 @@ export class KeyWorkload implements Workload {
     );
   }
 
-  /** Checks that the disks hold the right number of copies. Call this after {@link look}. */
+  /** Checks that the disks hold the right number of copies. Call this after {@link readKeys}. */
   measureDisks(stage: Stage): Promise<void> {
     return boundContents(stage, this.#contents([...this.#keys.keys()]));
   }
@@ -226,7 +226,7 @@ export class KeyWorkload implements Workload {
     await cluster.world.sleep(1000);
     await stage.repair();
     await boundDifference(stage, { keys: this.#keys.size, changed: changed.length, bytes: valueBytes });
-    await this.look(stage, cluster.servers, changed);
+    await this.readKeys(stage, cluster.servers, changed);
   }
 
   async clear(stage: Stage, isLast: boolean): Promise<void> {
@@ -244,8 +244,8 @@ export class KeyWorkload implements Workload {
     const serverFor = (i: number): NodeId => among(used, step.busy + (step.rotates ? i : 0));
     // Servers may rewrite each tombstone many times, which keeps their disks busy.
     await stage.withPatience(LENIENT_WAIT, async () => {
-      await stage.each(removed, ([key, look], i) => cluster.remove(serverFor(i), key, look));
-      await cluster.writeText(serverFor(0), this.#name('equal'), undefined, this.#equal.look);
+      await stage.each(removed, ([key, read], i) => cluster.remove(serverFor(i), key, read));
+      await cluster.writeText(serverFor(0), this.#name('equal'), undefined, this.#equal.read);
       // Removing a key that never existed must leave nothing behind either.
       const unknown = this.#name(`${this.#steps}.unknown`.padEnd(MARKERS.bytes, '-'));
       await cluster.remove(serverFor(0), unknown, await cluster.read(serverFor(0), unknown));
@@ -260,7 +260,7 @@ export class KeyWorkload implements Workload {
     await stage.repair();
     await stage.cleanUp(() => holdsOnly(cluster, kept));
     // Reading a sample is enough, because the disk check also catches removed keys that have reappeared.
-    await this.look(stage, cluster.servers, [...kept, ...removed.slice(-SAMPLE).map(([key]) => key)]);
+    await this.readKeys(stage, cluster.servers, [...kept, ...removed.slice(-SAMPLE).map(([key]) => key)]);
     boundRemaining(stage, this.#contents(kept), MARKERS.count * MARKERS.bytes);
     for (const [key] of removed) this.#keys.delete(key);
     this.#markers = [];
@@ -287,12 +287,12 @@ export class KeyWorkload implements Workload {
     return keys.map((key) => [key, this.#keys.get(key)?.values ?? []]);
   }
 
-  async #lookAtEqualValues(node: NodeId): Promise<void> {
+  async #readEqualValues(node: NodeId): Promise<void> {
     const key = this.#name('equal');
-    const look = await this.#cluster.readText(node, key);
-    if (look === undefined) return;
-    this.#equal.look = look;
-    const given = JSON.stringify(look.values);
+    const read = await this.#cluster.readText(node, key);
+    if (read === undefined) return;
+    this.#equal.read = read;
+    const given = JSON.stringify(read.values);
     const expected = JSON.stringify(below(this.#equal.count).map(() => this.#plan.text));
     if (given !== expected)
       this.#cluster.world.fail(broken('integrity/equal values', { node, key, given, expected }));

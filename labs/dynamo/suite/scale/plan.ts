@@ -216,9 +216,9 @@ export function drawPlan(draw: Draw, scope: Scope): Plan {
   const world = drawEach(draw, WORLD);
   const isCheap = scope.isMostlyDown === true && (options.quorum ?? 1) <= 5;
   const limitedAs = isCheap ? Math.min(servers, 6) : servers;
-  const steps = scope.steps.map((stretch) => ({
-    ...drawEach(draw, { ...SHAPE, ...stretch.changes }),
-    scale: fit(drawScale(draw, stretch), limitedAs, stretch),
+  const steps = scope.steps.map((extremes) => ({
+    ...drawEach(draw, { ...SHAPE, ...extremes.changes }),
+    scale: fit(drawScale(draw, extremes), limitedAs, extremes),
     faults: [drawEach(draw, FAULT), drawEach(draw, FAULT)] as const,
   }));
   return {

@@ -214,11 +214,11 @@ export class Stage {
   }
 
   /** Applies a different time limit to the requests that `work` starts. */
-  async withPatience(patience: WaitLimits, work: () => Promise<void>): Promise<void> {
-    const before = this.cluster.patience;
-    this.cluster.patience = patience;
+  async withPatience(waitLimits: WaitLimits, work: () => Promise<void>): Promise<void> {
+    const before = this.cluster.waitLimits;
+    this.cluster.waitLimits = waitLimits;
     await work();
-    this.cluster.patience = before;
+    this.cluster.waitLimits = before;
   }
 
   /** Sends a request for each item, in bursts. A pause after each burst lets the disks keep up. */
@@ -263,7 +263,7 @@ export class Stage {
   #expect(hasFault: boolean): void {
     const { linkMs, diskMs } = this.step.scale;
     const needsStandIns = hasFault && !this.isLocal;
-    if (diskMs > 0 || (needsStandIns && linkMs > 0)) this.cluster.patience = LENIENT_WAIT;
-    else this.cluster.patience = needsStandIns || linkMs > 0 ? STEADY : CONTRACT_WAIT;
+    if (diskMs > 0 || (needsStandIns && linkMs > 0)) this.cluster.waitLimits = LENIENT_WAIT;
+    else this.cluster.waitLimits = needsStandIns || linkMs > 0 ? STEADY : CONTRACT_WAIT;
   }
 }

@@ -16,8 +16,8 @@ export interface Workload {
   /** Reads one key, which may not exist. The key depends on `turn`. */
   read(server: NodeId, turn: number): Promise<unknown>;
   /** Reads the data on servers that must have converged. */
-  look(stage: Stage, servers: readonly NodeId[]): Promise<void>;
-  /** Like {@link look} on all servers, but reads only a sample of a large store. */
+  readKeys(stage: Stage, servers: readonly NodeId[]): Promise<void>;
+  /** Like {@link readKeys} on all servers, but reads only a sample of a large store. */
   glance(stage: Stage): Promise<void>;
   /** Checks the cost limits after a step. */
   measure(stage: Stage): Promise<void>;

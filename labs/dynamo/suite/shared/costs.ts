@@ -35,7 +35,7 @@ function bytesOf({ keys, valueBytes }: InitialData): number {
 /**
  * Changes a few keys on both sides of a partition. Reconciling them must cost only a fraction of sending all keys.
  */
-export async function boundDifference(cluster: Cluster, filling: InitialData): Promise<void> {
+export async function boundDifference(cluster: Cluster, initialData: InitialData): Promise<void> {
   const { world } = cluster;
   const [away, other] = [cluster.at(0), cluster.at(1)];
   cluster.network.disconnect(away);
@@ -49,11 +49,11 @@ export async function boundDifference(cluster: Cluster, filling: InitialData): P
   await world.uncut(() => world.sleep(SETTLE_MS));
   // A read may ask other servers, so the test's own reads must stay out of both measurements.
   world.bound('bytes sent to sync ten keys', world.counters().bytes - before, {
-    atMost: DIFFERENCE_SHARE * bytesOf(filling),
+    atMost: DIFFERENCE_SHARE * bytesOf(initialData),
     of: 'bytes',
   });
-  await cluster.look(some(filling));
-  await boundIdle(cluster, SETTLE_MS, IDLE_SHARE * bytesOf(filling));
+  await cluster.readEverywhere(some(initialData));
+  await boundIdle(cluster, SETTLE_MS, IDLE_SHARE * bytesOf(initialData));
 }
 
 /**
@@ -86,12 +86,12 @@ async function boundIdle(cluster: Cluster, ms: number, atMost: number): Promise<
 }
 
 /** Each key must be on no more than three disks. Metadata may add to that. */
-export function boundDisks(cluster: Cluster, filling: InitialData): void {
+export function boundDisks(cluster: Cluster, initialData: InitialData): void {
   const total = disksOf(cluster).reduce((sum, bytes) => sum + bytes, 0);
-  cluster.world.bound('disk bytes per byte of data', round(total / bytesOf(filling)), {
+  cluster.world.bound('disk bytes per byte of data', round(total / bytesOf(initialData)), {
     atMost: 3 * (1 + OVERHEAD),
     of: 'disk',
-    why: say('copies on disk', { size: bytesOf(filling), copies: 3 }),
+    why: say('copies on disk', { size: bytesOf(initialData), copies: 3 }),
   });
 }
 
@@ -130,37 +130,41 @@ async function change(
 }
 
 /** Adds a server, which must take over its share of the keys and no more. */
-export async function boundJoin(cluster: Cluster, filling: InitialData, how: Change = {}): Promise<void> {
+export async function boundJoin(cluster: Cluster, initialData: InitialData, how: Change = {}): Promise<void> {
   const { world } = cluster;
   const before = world.counters().bytes;
   await change(cluster, cluster.servers, 1, how);
   // After a crash, data that was in flight is sent again.
   if ((how.crashes ?? 'none') === 'none')
     world.bound('bytes sent when a sixth server joins', world.counters().bytes - before, {
-      atMost: JOIN_SHARE * (bytesOf(filling) + (how.writes ?? 0) * filling.valueBytes),
+      atMost: JOIN_SHARE * (bytesOf(initialData) + (how.writes ?? 0) * initialData.valueBytes),
       of: 'bytes',
       why: say('announced to one server', { node: cluster.at(1) }),
     });
-  await cluster.look(some(filling));
-  boundDisks(cluster, filling);
+  await cluster.readEverywhere(some(initialData));
+  boundDisks(cluster, initialData);
 }
 
 /** Removes a server. It must hand over its keys before it's shut down permanently. */
-export async function boundLeave(cluster: Cluster, filling: InitialData, how: Change = {}): Promise<void> {
+export async function boundLeave(
+  cluster: Cluster,
+  initialData: InitialData,
+  how: Change = {},
+): Promise<void> {
   const first = cluster.at(0);
   await change(cluster, cluster.servers.slice(1), 2, how);
   cluster.retire(first);
-  await cluster.settle(some(filling));
-  boundDisks(cluster, filling);
+  await cluster.settle(some(initialData));
+  boundDisks(cluster, initialData);
 }
 
 /** Once all servers know that keys were removed, no trace of the keys may remain. */
-export async function boundRemovedKeys(cluster: Cluster, filling: InitialData): Promise<void> {
+export async function boundRemovedKeys(cluster: Cluster, initialData: InitialData): Promise<void> {
   const { world } = cluster;
-  await cluster.settle(some(filling));
+  await cluster.settle(some(initialData));
   await world.sleep(FORGET_MS);
   boundEmptyDisks(cluster);
-  await cluster.settle(some(filling));
+  await cluster.settle(some(initialData));
 }
 
 /** How long the traffic between converged replicas is measured, in ms. */

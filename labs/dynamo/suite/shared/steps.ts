@@ -62,7 +62,7 @@ export async function healDuring(
 ): Promise<void> {
   const { world } = cluster;
   let isAnswered = false;
-  cluster.patience = { withinMs: outageMs + 2 * SETTLE_MS, everyMs: 50 };
+  cluster.waitLimits = { withinMs: outageMs + 2 * SETTLE_MS, everyMs: 50 };
   void world.spawn(async () => {
     await request();
     isAnswered = true;
@@ -70,7 +70,7 @@ export async function healDuring(
   await world.sleep(outageMs);
   await cluster.repair();
   await world.until(() => isAnswered, {
-    withinMs: SETTLE_MS + cluster.patience.everyMs,
+    withinMs: SETTLE_MS + cluster.waitLimits.everyMs,
     violation: () => broken('availability/still waiting', { node, limit: SETTLE_MS }, { kind: 'liveness' }),
   });
 }
@@ -85,5 +85,5 @@ export async function crashReceiver(cluster: Cluster, keys: readonly string[]): 
   cluster.crash(stalled);
   await cluster.settle([]);
   isolateAll(cluster);
-  await cluster.look(keys);
+  await cluster.readEverywhere(keys);
 }

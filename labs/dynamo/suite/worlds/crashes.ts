@@ -41,15 +41,15 @@ export function drawRounds(draw: Draw, { rounds }: Work): Rounds {
 export async function playCrashes(cluster: Cluster, rounds: Rounds, { does, forgets }: Work): Promise<void> {
   const { world, servers, draw } = cluster;
   const { quorum = 1 }: DynamoSettings = world.settings;
-  const firstLooks = new Map<string, ClientRead | undefined>();
+  const firstReads = new Map<string, ClientRead | undefined>();
   const work = async (server: NodeId, key: string): Promise<void> => {
     for (const kind of below(STEPS).map(() => draw.pick(does))) {
       await cluster.ready([server]);
-      const look = kind === 'put' || kind === 'update' ? undefined : await cluster.read(server, key);
-      firstLooks.set(key, firstLooks.get(key)?.values.length ? firstLooks.get(key) : look);
+      const read = kind === 'put' || kind === 'update' ? undefined : await cluster.read(server, key);
+      firstReads.set(key, firstReads.get(key)?.values.length ? firstReads.get(key) : read);
       if (kind === 'update') await cluster.update(server, key, updateOf(cluster, key));
-      else if (kind === 'remove') await cluster.remove(server, key, look);
-      else await cluster.put(server, key, kind === 'put with an old context' ? firstLooks.get(key) : look);
+      else if (kind === 'remove') await cluster.remove(server, key, read);
+      else await cluster.put(server, key, kind === 'put with an old context' ? firstReads.get(key) : read);
     }
   };
   for (const server of servers) {
@@ -68,11 +68,11 @@ export async function playCrashes(cluster: Cluster, rounds: Rounds, { does, forg
       risk,
       Promise.all(clients).then(() => world.sleep(SYNC_MS)),
     );
-    if (forgets && i === 0) await forget(cluster, [...firstLooks.keys()]);
+    if (forgets && i === 0) await forget(cluster, [...firstReads.keys()]);
   }
-  const keys = [...firstLooks.keys()];
+  const keys = [...firstReads.keys()];
   await cluster.quietInStages();
-  await (does.includes('update') ? cluster.lookAtData(keys) : cluster.look(keys));
+  await (does.includes('update') ? cluster.readDataEverywhere(keys) : cluster.readEverywhere(keys));
 }
 
 /** Draws an update. The number in the key decides its data type. */

@@ -79,7 +79,7 @@ export class Keys {
   readonly #options: DynamoSettings;
   readonly #isData: boolean;
   /** Every read of each key that returned a value. */
-  readonly #looks = new Map(KEYS.map((key): [string, ClientRead[]] => [key, []]));
+  readonly #reads = new Map(KEYS.map((key): [string, ClientRead[]] => [key, []]));
   #members: readonly NodeId[];
 
   constructor(cluster: Cluster, options: DynamoSettings, isData: boolean) {
@@ -142,7 +142,7 @@ export class Keys {
     await cluster.world.uncut(() => cluster.sleep(SETTLE_MS));
     await cluster.quiet();
     if (!this.#members.includes(leaver)) cluster.retire(leaver);
-    await this.#look();
+    await this.#readKeys();
   }
 
   /** Has clients use some of the keys on these servers. */
@@ -182,16 +182,16 @@ export class Keys {
     const uses = draw.sample(KEYS, KEYS.length / 3).map((key) => ({ key, server: draw.pick(open) }));
     for (const server of stalled) world.useDisk(server, STALLED);
     const writes = uses.map(({ server, key }) =>
-      this.#write(server, key, this.#looks.get(key)?.at(-1), false),
+      this.#write(server, key, this.#reads.get(key)?.at(-1), false),
     );
     await world.sleep(50);
-    const looks = await Promise.all(uses.map(({ key }) => this.#read(draw.pick(open), key)));
+    const reads = await Promise.all(uses.map(({ key }) => this.#read(draw.pick(open), key)));
     await Promise.all(writes);
     await this.#reboot(stalled);
     await Promise.all(
       uses.map(async ({ server, key }, i) => {
         if (draw.chance(0.3)) return;
-        for (const look of [undefined, looks[i]]) await this.#write(server, key, look, false);
+        for (const read of [undefined, reads[i]]) await this.#write(server, key, read, false);
       }),
     );
   }
@@ -207,7 +207,7 @@ export class Keys {
   /** Writes a key with a fresh context, one of any age, or none. */
   async #step(server: NodeId, key: string, isCalm: boolean): Promise<void> {
     const { draw } = this.#cluster;
-    const old = draw.chance(0.5) ? draw.pick([undefined, ...(this.#looks.get(key) ?? [])]) : undefined;
+    const old = draw.chance(0.5) ? draw.pick([undefined, ...(this.#reads.get(key) ?? [])]) : undefined;
     await this.#write(
       server,
       key,
@@ -216,11 +216,11 @@ export class Keys {
     );
   }
 
-  async #write(server: NodeId, key: string, look: ClientRead | undefined, isCalm: boolean): Promise<void> {
+  async #write(server: NodeId, key: string, read: ClientRead | undefined, isCalm: boolean): Promise<void> {
     const cluster = this.#cluster;
     const { does, atOnce } = drawEach(cluster.draw, WRITE);
     const write = async (): Promise<void> => {
-      if (!this.#isData) return cluster[look === undefined ? 'put' : does](server, key, look);
+      if (!this.#isData) return cluster[read === undefined ? 'put' : does](server, key, read);
       const update = drawUpdate(cluster, key, isCalm);
       // During a fault, a server that doesn't own a key may not see what an erase or an assignment should replace.
       const seesAll = isCalm || this.#options.copies === undefined;
@@ -232,9 +232,9 @@ export class Keys {
 
   async #read(server: NodeId, key: string, settled?: number): Promise<ClientRead | undefined> {
     if (this.#isData) return void (await this.#cluster.readData(server, key, settled));
-    const look = await this.#cluster.read(server, key, settled);
-    if (look !== undefined && look.values.length > 0) this.#looks.get(key)?.push(look);
-    return look;
+    const read = await this.#cluster.read(server, key, settled);
+    if (read !== undefined && read.values.length > 0) this.#reads.get(key)?.push(read);
+    return read;
   }
 
   async #change(informed: NodeId, members: readonly NodeId[]): Promise<void> {
@@ -246,7 +246,7 @@ export class Keys {
     await cluster.world.uncut(() => cluster.setMembers(informed, members, cluster.changes.length + 1));
   }
 
-  async #look(): Promise<void> {
+  async #readKeys(): Promise<void> {
     const cluster = this.#cluster;
     const settled = cluster.nextSettled();
     if (this.#options.members === undefined) isolateAll(cluster);

@@ -70,7 +70,7 @@ async function withoutSome(
     await Promise.all(some.map((key, i) => work(present[i % present.length] ?? '', key)));
   }
   await cluster.quietInStages();
-  await cluster.look(keys.slice(0, 20));
+  await cluster.readEverywhere(keys.slice(0, 20));
 }
 
 /** The number of clients that replace or remove each other's versions of one key. The last one removes it. */
@@ -85,8 +85,8 @@ async function wear(cluster: Cluster): Promise<void> {
   const { servers } = cluster;
   for (let client = 0; client < CLIENTS; client++) {
     const server = cluster.at(servers.length > 3 ? client : 0);
-    const look = await cluster.read(server, WORN);
-    await (client % 5 === 4 ? cluster.remove(server, WORN, look) : cluster.put(server, WORN, look));
+    const read = await cluster.read(server, WORN);
+    await (client % 5 === 4 ? cluster.remove(server, WORN, read) : cluster.put(server, WORN, read));
   }
 }
 
@@ -105,9 +105,9 @@ async function checkOverlap(cluster: Cluster): Promise<void> {
   cluster.network.use(uniformDelay(0, 20));
   for (const [i, server] of cluster.servers.entries()) {
     const key = `k${i % 2}`;
-    const look = await cluster.read(server, key);
-    await (i < 4 ? cluster.put(server, key, look) : cluster.remove(server, key, look));
-    await cluster.look([key]);
+    const read = await cluster.read(server, key);
+    await (i < 4 ? cluster.put(server, key, read) : cluster.remove(server, key, read));
+    await cluster.readEverywhere([key]);
   }
 }
 
@@ -125,32 +125,32 @@ export function worldOf(world: World): DrawnWorld {
 
 /** Writes the keys, changes the members or removes the keys, and checks the costs after each phase. */
 export async function play(cluster: Cluster, world: World): Promise<void> {
-  const filling = world.members === 3 ? ALL : SOME;
+  const initialData = world.members === 3 ? ALL : SOME;
   const all = cluster.servers;
   await cluster.ready();
   cluster.servers = all.slice(0, world.members);
   if (world.members > 3) cluster.network.use(labrpc());
-  await withoutSome(cluster, world, world.away, (server, key) => cluster.put(server, key), filling);
+  await withoutSome(cluster, world, world.away, (server, key) => cluster.put(server, key), initialData);
   cluster.servers = all;
-  if (world.members === 3) await boundDifference(cluster, filling);
+  if (world.members === 3) await boundDifference(cluster, initialData);
   else {
     if (world.members === 5) {
       if (world.absent > 0) cluster.crash(cluster.at(world.absent));
-      const writing = cluster.world.spawn(() => rewrite(cluster, filling));
-      await boundJoin(cluster, filling, { crashes: world.crashes, writes: REWRITTEN });
+      const writing = cluster.world.spawn(() => rewrite(cluster, initialData));
+      await boundJoin(cluster, initialData, { crashes: world.crashes, writes: REWRITTEN });
       await writing;
-    } else boundDisks(cluster, filling);
+    } else boundDisks(cluster, initialData);
     boundShares(cluster);
   }
   await wear(cluster);
   if (world.members > 3) await checkOverlap(cluster);
   if (world.members > 3 && world.leaves) {
-    const writing = cluster.world.spawn(() => rewrite(cluster, filling));
-    await boundLeave(cluster, filling, world);
+    const writing = cluster.world.spawn(() => rewrite(cluster, initialData));
+    await boundLeave(cluster, initialData, world);
     return writing;
   }
   const remove = async (server: string, key: string): Promise<void> =>
     cluster.remove(server, key, await cluster.read(server, key));
-  await withoutSome(cluster, world, world.awayLater, remove, filling);
-  await boundRemovedKeys(cluster, filling);
+  await withoutSome(cluster, world, world.awayLater, remove, initialData);
+  await boundRemovedKeys(cluster, initialData);
 }

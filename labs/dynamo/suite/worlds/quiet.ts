@@ -218,7 +218,7 @@ export class QuietRounds {
   /** The servers that have never been members. */
   readonly #spare: NodeId[];
   /** The last read of each key. */
-  readonly #looks = new Map<string, ClientRead | undefined>();
+  readonly #reads = new Map<string, ClientRead | undefined>();
   #members: readonly NodeId[];
 
   constructor(cluster: Cluster, scope: Scope) {
@@ -231,7 +231,7 @@ export class QuietRounds {
 
   async play(rounds: readonly Round[]): Promise<void> {
     // Other tests check how fast a server replies.
-    this.#cluster.patience = { withinMs: SETTLE_MS, everyMs: 5 };
+    this.#cluster.waitLimits = { withinMs: SETTLE_MS, everyMs: 5 };
     await this.#cluster.ready();
     for (const [number, round] of rounds.entries()) {
       const keys = below(round.keys).map((i) => this.#nameOf(number, i));
@@ -294,7 +294,7 @@ export class QuietRounds {
   #write(server: NodeId, key: string, kind: Kind, { type }: Round): Promise<void> {
     const cluster = this.#cluster;
     if (this.#scope.usesData) return cluster.update(server, key, updateOf(type, kind));
-    return cluster[kind === 'remove' ? 'remove' : 'put'](server, key, this.#looks.get(key));
+    return cluster[kind === 'remove' ? 'remove' : 'put'](server, key, this.#reads.get(key));
   }
 
   /** Reads the keys on one server. If it should have all keys itself, it's cut off first. */
@@ -303,7 +303,7 @@ export class QuietRounds {
     const settled = cluster.nextSettled();
     const read = async (key: string): Promise<void> => {
       if (this.#scope.usesData) await cluster.readData(server, key, settled);
-      else this.#looks.set(key, await cluster.read(server, key, settled));
+      else this.#reads.set(key, await cluster.read(server, key, settled));
     };
     if (this.#settings.copies === undefined) cluster.network.disconnect(server);
     await Promise.all(keys.map(read));

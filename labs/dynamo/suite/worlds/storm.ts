@@ -149,7 +149,7 @@ export async function play(cluster: Cluster, plan: Plan, storm: Storm): Promise<
   const { names, settings, diskMs, survival } = plan.world;
   const { wear } = plan;
   const slow = disk({ writeMs: [diskMs / 2, diskMs], survival });
-  const looks = new Looks();
+  const reads = new Reads();
   await cluster.ready();
   for (const [i, { clients, faults, end, density }] of plan.rounds.entries()) {
     cluster.network.use(networkOf(plan));
@@ -158,7 +158,7 @@ export async function play(cluster: Cluster, plan: Plan, storm: Storm): Promise<
     if (i === 0) await makeConflict(cluster);
     const over = cluster.world.spawn(() => causeFaults(cluster, faults, plan));
     const work = clients.map((steps) =>
-      cluster.world.spawn(() => workOf(cluster, steps, looks, { slowness: 10 / density, diskMs })),
+      cluster.world.spawn(() => workOf(cluster, steps, reads, { slowness: 10 / density, diskMs })),
     );
     await Promise.all([over, ...work]);
     await cluster.repair();
@@ -166,10 +166,10 @@ export async function play(cluster: Cluster, plan: Plan, storm: Storm): Promise<
     await (i === plan.rounds.length - 1 ? cluster.quietInStages() : cluster.quiet());
     // If every server holds every key, each one must be able to answer reads while it's isolated.
     if (settings.copies === undefined) cluster.split(...cluster.servers.map((server) => [server]));
-    await cluster.look(names);
+    await cluster.readEverywhere(names);
     cluster.network.heal();
     if (i === ROUNDS - 1) await boundRest(cluster);
-    if (storm.does.includes('update')) await lookAtData(cluster, i === ROUNDS - 1 ? wear : undefined);
+    if (storm.does.includes('update')) await readData(cluster, i === ROUNDS - 1 ? wear : undefined);
     if (end !== 'forgotten') continue;
     await removeAll(cluster, names);
     await cluster.world.sleep(SETTLE_MS + FORGET_MS);
@@ -186,23 +186,23 @@ function again(update: DynamoUpdate, i: number): DynamoUpdate {
  * Checks that servers agree on the mergeable keys. In the last round, one kind of update is repeated many times
  * first.
  */
-async function lookAtData(cluster: Cluster, wear: DynamoUpdate | undefined): Promise<void> {
+async function readData(cluster: Cluster, wear: DynamoUpdate | undefined): Promise<void> {
   if (wear !== undefined) await boundData(cluster, DATA[wear.kind], (i) => again(wear, i));
-  for (const { members } of await cluster.lookAtData(new Set(Object.values(DATA)))) {
+  for (const { members } of await cluster.readDataEverywhere(new Set(Object.values(DATA)))) {
     const others = members.length - new Set(members).size;
     cluster.world.bound('duplicate set members', others, { atMost: 0 });
   }
 }
 
 /** Every read of each key so far. */
-class Looks {
+class Reads {
   readonly #all = new Map<string, ClientRead[]>();
 
   /** Records a read. Returns the read from `ago` reads earlier, or this read if `ago` is 0. */
-  add(key: string, look: ClientRead, ago: number): ClientRead {
+  add(key: string, read: ClientRead, ago: number): ClientRead {
     const all = this.#all.get(key) ?? [];
-    this.#all.set(key, [...all, look]);
-    return ago === 0 ? look : (all.at(-ago) ?? all[0] ?? look);
+    this.#all.set(key, [...all, read]);
+    return ago === 0 ? read : (all.at(-ago) ?? all[0] ?? read);
   }
 }
 
@@ -210,9 +210,9 @@ class Looks {
 async function makeConflict(cluster: Cluster): Promise<void> {
   const server = cluster.at(0);
   for (const _ of ['one', 'another']) await cluster.put(server, 'k0');
-  for (let looks = 0; looks < 40; looks++) {
-    const look = await cluster.read(server, 'k0');
-    if (look !== undefined && look.values.length > 1) return cluster.world.reached(CONFLICT);
+  for (let reads = 0; reads < 40; reads++) {
+    const read = await cluster.read(server, 'k0');
+    if (read !== undefined && read.values.length > 1) return cluster.world.reached(CONFLICT);
     // With a quorum of 1, the two versions may be on different servers.
     await cluster.world.sleep(100);
   }
@@ -226,17 +226,17 @@ type Steps = Plan['rounds'][number]['clients'][number];
 async function workOf(
   cluster: Cluster,
   steps: Steps,
-  looks: Looks,
+  reads: Reads,
   { slowness, diskMs }: { readonly slowness: number; readonly diskMs: number },
 ): Promise<void> {
   for (const { key, readsAt, writesAt, does, update, looksAgo, restMs, atOnce } of steps) {
     const server = cluster.at(writesAt);
     const isBlind = does === 'write blindly' || does === 'update';
     const latest = isBlind ? undefined : await cluster.read(cluster.at(readsAt), key);
-    const look = latest === undefined ? undefined : looks.add(key, latest, looksAgo);
+    const read = latest === undefined ? undefined : reads.add(key, latest, looksAgo);
     const write = async (i: number): Promise<void> => {
-      if (does === 'replace' || does === 'write blindly') await cluster.put(server, key, look);
-      else if (does === 'remove') await cluster.remove(server, key, look);
+      if (does === 'replace' || does === 'write blindly') await cluster.put(server, key, read);
+      else if (does === 'remove') await cluster.remove(server, key, read);
       else if (does === 'update') await cluster.update(server, DATA[update.kind], again(update, i));
     };
     await Promise.all(below(diskMs > SLOW_MS ? 1 : atOnce).map(write));

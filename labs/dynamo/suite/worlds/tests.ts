@@ -216,7 +216,7 @@ function lifeTest(part: string, points: number, options: readonly DynamoSettings
     }),
     async run(cluster, plan) {
       const keys = new Keys(cluster, plan.options, part === 'D');
-      cluster.patience = { withinMs: SETTLE_MS, everyMs: 20 };
+      cluster.waitLimits = { withinMs: SETTLE_MS, everyMs: 20 };
       for (const round of plan.rounds) await keys.play(round);
     },
   });

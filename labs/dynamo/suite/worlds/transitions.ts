@@ -118,7 +118,7 @@ class Store {
   members: readonly NodeId[];
   readonly #cluster: Cluster;
   readonly #spare: NodeId[];
-  readonly #looks = new Map<string, ClientRead | undefined>();
+  readonly #reads = new Map<string, ClientRead | undefined>();
   #changes = 0;
   #turn = 0;
 
@@ -143,19 +143,19 @@ class Store {
   async write(servers: readonly NodeId[], keys = KEYS): Promise<void> {
     const turn = this.#turn++;
     const writes = keys.map((key, i) => {
-      const [server = '', look] = [servers[i % servers.length], this.#looks.get(key)];
-      if ((i + turn) % 4 === 0) return this.#cluster.remove(server, key, look);
-      return this.#cluster.put(server, key, (i + turn) % 4 === 2 ? undefined : look);
+      const [server = '', read] = [servers[i % servers.length], this.#reads.get(key)];
+      if ((i + turn) % 4 === 0) return this.#cluster.remove(server, key, read);
+      return this.#cluster.put(server, key, (i + turn) % 4 === 2 ? undefined : read);
     });
     await Promise.all(writes);
   }
 
   /** Reads every key on every member, when they must agree. */
-  async look(): Promise<void> {
+  async readKeys(): Promise<void> {
     const settled = this.#cluster.nextSettled();
     for (const key of KEYS) {
       const reads = this.members.map((server) => this.#cluster.read(server, key, settled));
-      this.#looks.set(key, (await Promise.all(reads))[0]);
+      this.#reads.set(key, (await Promise.all(reads))[0]);
     }
   }
 }
@@ -164,7 +164,7 @@ class Store {
 export async function playTransitions(cluster: Cluster, { options, rounds }: TransitionPlan): Promise<void> {
   const store = new Store(cluster);
   // Servers are always catching up after a fault here, so they have the longer time to reply.
-  cluster.patience = { withinMs: SETTLE_MS, everyMs: POLL_MS };
+  cluster.waitLimits = { withinMs: SETTLE_MS, everyMs: POLL_MS };
   await cluster.ready();
   for (const round of rounds) {
     const before = store.members;
@@ -175,7 +175,7 @@ export async function playTransitions(cluster: Cluster, { options, rounds }: Tra
     for (const server of before) if (!store.members.includes(server)) cluster.retire(server);
     if (round.restarts) cluster.crash(...cluster.servers);
     await cluster.settle([]);
-    await store.look();
+    await store.readKeys();
   }
 }
 

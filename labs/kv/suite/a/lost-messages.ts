@@ -37,10 +37,10 @@ async function withLoss(cluster: Cluster, lost: Lost, uses: readonly Use[]): Pro
   await cluster.ended([first], SEQUENCE_MS, ALWAYS_UP);
   for (const use of uses) {
     cluster.network.use(losing(lost));
-    const begun = await cluster.begin(cluster.client(0), 'an operation', task(use));
+    const started = await cluster.begin(cluster.client(0), 'an operation', task(use));
     await cluster.sleep(LOSS_MS[lost]);
     cluster.network.use(reliable());
-    await cluster.ended([begun], SEQUENCE_MS, ALWAYS_UP);
+    await cluster.ended([started], SEQUENCE_MS, ALWAYS_UP);
   }
 }
 

@@ -66,15 +66,15 @@ const abandoned = defineTest<Cluster, number[]>({
       await cluster.run(cluster.client(1), 'an append', appendOnce(cluster));
       const leader = await cluster.waitForLeader();
       const others = cluster.servers.filter((server) => server !== leader);
-      const begun = [await startConcurrentOperations(cluster, cluster.client(0), 'k0', false)];
-      begun.push(await startConcurrentOperations(cluster, cluster.client(1), 'k2', false));
+      const started = [await startConcurrentOperations(cluster, cluster.client(0), 'k0', false)];
+      started.push(await startConcurrentOperations(cluster, cluster.client(1), 'k2', false));
       await cluster.sleep(pause / 10);
       cluster.cut([leader], others);
-      begun.push(await startConcurrentOperations(cluster, cluster.client(0), 'k2', false));
-      if (begun.some((task) => !cluster.hasEnded(task))) {
+      started.push(await startConcurrentOperations(cluster, cluster.client(0), 'k2', false));
+      if (started.some((task) => !cluster.hasEnded(task))) {
         cluster.reached('operations were under way at the leader that was cut off');
       }
-      await cluster.ended(begun, SETTLE_MS, 'a majority of the servers was reachable');
+      await cluster.ended(started, SETTLE_MS, 'a majority of the servers was reachable');
       cluster.network.heal();
       await cluster.sleep(ELECTION_MS);
     }
@@ -104,8 +104,8 @@ const deposed = defineTest<Cluster>({
       const stuck = await startConcurrentOperations(cluster, cluster.client(0), 'k2', true);
       await cluster.sleep(ELECTION_MS * 0.6);
       await cluster.waitForLeader(others);
-      const begun = await startConcurrentOperations(cluster, cluster.client(1), 'k4', false);
-      await cluster.ended([begun], SETTLE_MS, 'a majority of the servers was reachable');
+      const started = await startConcurrentOperations(cluster, cluster.client(1), 'k4', false);
+      await cluster.ended([started], SETTLE_MS, 'a majority of the servers was reachable');
       await cluster.run(cluster.client(2), 'another append', appendOnce(cluster));
       // The old leader may not know yet that it has been deposed.
       const late = await cluster.begin(cluster.client(0), 'a late look', readAll(5));

@@ -87,13 +87,13 @@ function appends(
  * it can't win.
  */
 async function stuck(cluster: Cluster, { others, restore }: Succession): Promise<void> {
-  let looks = 0;
-  const look = (): NodeId | undefined => {
+  let reads = 0;
+  const poll = (): NodeId | undefined => {
     const next = cluster.leader(others);
-    if (next === undefined && ++looks === ELECTION_MS) restore();
+    if (next === undefined && ++reads === ELECTION_MS) restore();
     return next;
   };
-  const next = await cluster.world.until(look, {
+  const next = await cluster.world.until(poll, {
     withinMs: LEADER_MS,
     everyMs: 1,
     violation: () =>
@@ -126,18 +126,18 @@ const inherited = defineTest<Cluster, number[]>({
       await cluster.run(client, 'a first append', task('k0', 1));
       const scene = await succession(cluster, place);
       const { leader, successor, others } = scene;
-      const begun = await cluster.begin(client, 'appends', task(`k${2 * round + 2}`, APPENDS));
+      const started = await cluster.begin(client, 'appends', task(`k${2 * round + 2}`, APPENDS));
       await nextRaftMessage(cluster, successor);
       cluster.network.disconnect(leader);
       delayApply(cluster, others, LAG_MS);
       for (const server of others) cluster.world.useDisk(server, disk({ writeMs: VOTER_WRITE_MS }));
       await stuck(cluster, scene);
-      if (!cluster.hasEnded(begun)) cluster.reached(INHERITED);
+      if (!cluster.hasEnded(started)) cluster.reached(INHERITED);
       for (const server of others) cluster.world.useDisk(server, disk());
       delayApply(cluster, others, 0);
       scene.restore();
       cluster.network.heal();
-      await cluster.ended([begun], SETTLE_MS, 'the network had healed');
+      await cluster.ended([started], SETTLE_MS, 'the network had healed');
       await cluster.sleep(ELECTION_MS / 2);
     }
     await cluster.run(client, 'a last look', readAll(2 * ROUNDS + 1));

@@ -23,11 +23,11 @@ const LEARNT_LATE = 'a put was answered that the next leader did not know to be 
  * whether it answered.
  */
 async function silence(cluster: Cluster, put: Task, leader: NodeId, successor: NodeId): Promise<boolean> {
-  const begun = await cluster.begin(cluster.client(0), 'a put', put);
+  const started = await cluster.begin(cluster.client(0), 'a put', put);
   await nextRaftMessage(cluster, successor);
   for (const server of cluster.servers) if (server !== leader) cluster.network.block(leader, server);
   await cluster.sleep(5);
-  const isAnswered = cluster.hasEnded(begun);
+  const isAnswered = cluster.hasEnded(started);
   cluster.network.disconnect(leader);
   return isAnswered;
 }
@@ -118,8 +118,12 @@ async function loseLeadership(cluster: Cluster, leader: NodeId, put: Task): Prom
   await cluster.run(writer, 'a put at the leader', put);
   await cluster.run(reader, 'a read at the leader', faithful.once);
   cluster.cut([leader, reader], others);
-  const begun = await cluster.begin(writer, 'a put that it cannot do', put);
-  await cluster.ended([begun], SETTLE_MS, 'the client could reach the other servers, which were a majority');
+  const started = await cluster.begin(writer, 'a put that it cannot do', put);
+  await cluster.ended(
+    [started],
+    SETTLE_MS,
+    'the client could reach the other servers, which were a majority',
+  );
   const late = await cluster.begin(reader, 'a read at the old leader', faithful.once);
   await cluster.sleep(LATE_READ_MS);
   cluster.network.heal();

@@ -20,7 +20,7 @@ export interface EventContext {
 }
 
 /** Causes faults, and leaves them to the quiet period. It may return a server that must not stay away. */
-export type LastEvent = (scene: EventContext) => Promise<NodeId | void>;
+export type LastEvent = (context: EventContext) => Promise<NodeId | void>;
 
 function loseReplies({ cluster, client }: EventContext): void {
   for (const server of cluster.servers) cluster.network.block(server, client);
@@ -33,78 +33,78 @@ function loseAcknowledgements({ cluster, leader, followers }: EventContext): voi
 
 /** The events that any store faces. */
 const MESSAGES = {
-  'no fault': (scene) => scene.begin(),
-  async 'requests are lost'(scene) {
-    scene.cluster.network.disconnect(scene.client);
-    await scene.begin();
-    await scene.cluster.sleep(scene.ms);
+  'no fault': (context) => context.begin(),
+  async 'requests are lost'(context) {
+    context.cluster.network.disconnect(context.client);
+    await context.begin();
+    await context.cluster.sleep(context.ms);
   },
-  async 'replies are lost'(scene) {
-    loseReplies(scene);
-    await scene.begin();
-    await scene.cluster.sleep(scene.ms);
+  async 'replies are lost'(context) {
+    loseReplies(context);
+    await context.begin();
+    await context.cluster.sleep(context.ms);
   },
 } satisfies Record<string, LastEvent>;
 
 /** The events for a server without Raft. */
 export const SINGLE_SERVER_EVENTS = {
   ...MESSAGES,
-  async 'a planned restart'(scene) {
-    loseReplies(scene);
-    await scene.begin();
-    await scene.cluster.plannedRestart(scene.leader);
+  async 'a planned restart'(context) {
+    loseReplies(context);
+    await context.begin();
+    await context.cluster.plannedRestart(context.leader);
   },
 } satisfies Record<string, LastEvent>;
 
 /** The events for servers on Raft. */
 export const REPLICATED_EVENTS = {
   ...MESSAGES,
-  async 'the leader crashes before the commit'(scene) {
-    loseAcknowledgements(scene);
-    await scene.begin();
-    scene.cluster.crash(scene.leader);
+  async 'the leader crashes before the commit'(context) {
+    loseAcknowledgements(context);
+    await context.begin();
+    context.cluster.crash(context.leader);
   },
-  async 'the leader crashes after the commit'(scene) {
-    loseReplies(scene);
-    await scene.begin();
-    scene.cluster.crash(scene.leader);
+  async 'the leader crashes after the commit'(context) {
+    loseReplies(context);
+    await context.begin();
+    context.cluster.crash(context.leader);
   },
-  async 'the power fails'(scene) {
-    loseAcknowledgements(scene);
-    await scene.begin();
-    scene.cluster.crash(...scene.cluster.servers);
+  async 'the power fails'(context) {
+    loseAcknowledgements(context);
+    await context.begin();
+    context.cluster.crash(...context.cluster.servers);
   },
-  async 'the leader is deposed'(scene) {
-    const { cluster, client, leader, followers } = scene;
+  async 'the leader is deposed'(context) {
+    const { cluster, client, leader, followers } = context;
     cluster.cut([leader, client], followers);
-    await scene.begin();
+    await context.begin();
     await cluster.waitForLeader(followers);
   },
   // The old leader has the longest log, so it often leads again.
-  async 'no server reaches another'(scene) {
-    const { cluster, leader } = scene;
+  async 'no server reaches another'(context) {
+    const { cluster, leader } = context;
     for (const [i, server] of cluster.servers.entries()) cluster.cut([server], cluster.servers.slice(i + 1));
-    await scene.begin();
-    await cluster.sleep(ELECTION_MS + scene.ms);
+    await context.begin();
+    await cluster.sleep(ELECTION_MS + context.ms);
     return leader;
   },
-  async 'an idle leader is replaced'(scene) {
-    const { cluster, leader, followers } = scene;
+  async 'an idle leader is replaced'(context) {
+    const { cluster, leader, followers } = context;
     cluster.crash(leader);
     await cluster.waitForLeader(followers);
-    await scene.begin();
+    await context.begin();
   },
   // With snapshots, the server installs one that ends exactly where the log does.
-  async 'a server catches up and leads'(scene) {
-    const { cluster, followers } = scene;
+  async 'a server catches up and leads'(context) {
+    const { cluster, followers } = context;
     const server = cluster.draw.pick(followers);
     cluster.crash(server);
-    await scene.fill();
+    await context.fill();
     cluster.restart(server);
     await cluster.sleep(ELECTION_MS);
     // Slow clocks could stretch an election beyond its limit.
     await bringToLead(cluster, server, 1);
-    await scene.begin();
+    await context.begin();
     return server;
   },
 } satisfies Record<string, LastEvent>;

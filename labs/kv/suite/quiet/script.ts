@@ -50,10 +50,10 @@ export async function playRounds(cluster: Cluster, rounds: readonly Round[]): Pr
   const work = new Work(cluster);
   const client = cluster.client(0);
   for (const round of rounds) {
-    await cluster.run(client, 'a look', work.look);
+    await cluster.run(client, 'a look', work.readKeys);
     await playRound(cluster, work, round);
   }
-  await cluster.run(client, 'a last look', work.look);
+  await cluster.run(client, 'a last look', work.readKeys);
 }
 
 async function playRound(cluster: Cluster, work: Work, { event, work: kind, ms }: Round): Promise<void> {

@@ -36,7 +36,7 @@ export class Work {
   }
 
   /** Reads the key, which shows the judges what became of the last write. The clerk also finds the leader. */
-  readonly look: Task = async (machine) => {
+  readonly readKeys: Task = async (machine) => {
     this.#version = (await this.#clerkOn(machine).get(KEY)).version;
   };
 

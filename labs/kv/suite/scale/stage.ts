@@ -163,7 +163,7 @@ export class Stage {
   }
 
   /** Reads keys, so that the judges can check their values against the history. */
-  look(keys: readonly string[]): Promise<void> {
+  readKeys(keys: readonly string[]): Promise<void> {
     return this.run(this.two, 'a look', (machine) =>
       inParallel(keys.length, 64, (i) => this.clerk(machine).get(keys[i] ?? '')),
     );
@@ -177,9 +177,9 @@ export class Stage {
     ms: number = EXECUTED_MS,
   ): Promise<StartedTask> {
     for (const server of this.cluster.servers) this.cluster.network.block(server, client);
-    const begun = await this.cluster.begin(client, what, task);
+    const started = await this.cluster.begin(client, what, task);
     await this.cluster.sleep(ms);
-    return begun;
+    return started;
   }
 
   /** A network that loses nothing. */

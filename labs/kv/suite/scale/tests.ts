@@ -17,7 +17,7 @@ async function play(cluster: Cluster, { steps, servers, settings }: Plan): Promi
     await DIMENSIONS[name].step(stage, amount, faults);
     await cluster.recover([], { without: cluster.drawAbsent(cluster.leader()) });
   }
-  await stage.look(['warm']);
+  await stage.readKeys(['warm']);
   stage.boundSnapshots();
 }
 

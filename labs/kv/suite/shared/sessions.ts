@@ -18,7 +18,7 @@ export async function unheard(
     await clerk.append('k2', cluster.token());
     kept.set(machine, clerk);
   });
-  const begun = await cluster.begin(deaf, 'appends that are not heard', async (machine) => {
+  const started = await cluster.begin(deaf, 'appends that are not heard', async (machine) => {
     const clerk = kept.get(machine) ?? machine.makeClerk();
     const append = async (turn: number): Promise<unknown> => {
       // A clerk may send the appends of one turn together. So after the first round, they start one by one.
@@ -31,8 +31,8 @@ export async function unheard(
   await cluster.sleep(ELECTION_MS);
   await meanwhile();
   cluster.network.heal();
-  await cluster.ended([begun], SETTLE_MS, 'the client was connected again');
-  return begun;
+  await cluster.ended([started], SETTLE_MS, 'the client was connected again');
+  return started;
 }
 
 /** The clerk that an earlier task created on each machine. */

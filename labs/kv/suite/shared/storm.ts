@@ -62,14 +62,14 @@ export async function storm(
   options: StormOptions,
 ): Promise<void> {
   for (const round of rounds) {
-    const begun = await beginLoad(cluster, seeds, options);
+    const started = await beginLoad(cluster, seeds, options);
     if (options.isPartitioned === true) await partitions(cluster, round);
     else await cluster.sleep(ROUND_MS);
     if (options.isCrashing === true) await powerFailure(cluster, round);
     await cluster.stop();
     if (options.endsQuietly === true && round === rounds.at(-1))
-      await cluster.recover(begun, { without: cluster.drawAbsent() });
-    else await cluster.ended(begun, SETTLE_MS, 'all faults had been healed');
+      await cluster.recover(started, { without: cluster.drawAbsent() });
+    else await cluster.ended(started, SETTLE_MS, 'all faults had been healed');
     if (options.isCompacted === true) boundLog(cluster);
   }
   await cluster.run(cluster.client(0), 'a last look', readAll(options.keys));
@@ -84,11 +84,11 @@ export async function beginLoad(
   seeds: readonly number[],
   options: LoadOptions,
 ): Promise<StartedTask[]> {
-  const begun: StartedTask[] = [];
+  const started: StartedTask[] = [];
   for (const [i, client] of cluster.clients.entries()) {
-    begun.push(await cluster.begin(client, 'a load', mixedLoad(cluster, seeds[i] ?? i, options)));
+    started.push(await cluster.begin(client, 'a load', mixedLoad(cluster, seeds[i] ?? i, options)));
   }
-  return begun;
+  return started;
 }
 
 async function partitions(cluster: Cluster, { partitions: all }: Round): Promise<void> {

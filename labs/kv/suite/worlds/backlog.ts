@@ -57,13 +57,13 @@ export async function playBacklog(cluster: Cluster, plan: Drawn<typeof BACKLOG>)
       );
       await Promise.all(operations);
     };
-  const begun = [await cluster.begin(client, 'operations that have to wait', operate(2))];
+  const started = [await cluster.begin(client, 'operations that have to wait', operate(2))];
   await cluster.sleep(outageMs);
-  begun.push(await cluster.begin(client, `${waiting} operations at once`, operate(waiting)));
+  started.push(await cluster.begin(client, `${waiting} operations at once`, operate(waiting)));
   await cluster.sleep(LATE_MS);
   cluster.restart(...cluster.servers);
   // Reconnect only after the election. So many operations could otherwise retry faster than the simulator allows.
   const leader = await cluster.waitForLeader();
-  await cluster.recover(begun, { without: cluster.drawAbsent(leader) });
+  await cluster.recover(started, { without: cluster.drawAbsent(leader) });
   await cluster.run(client, 'a last look', readAll(10));
 }

@@ -75,14 +75,14 @@ export class DrawnClients {
   }
 
   /** Reads every key once, so that the judges can check the values against the history. */
-  readonly look: Task = async (machine) => {
+  readonly readKeys: Task = async (machine) => {
     const clerk = this.staying(machine);
     const keys = [TURNS, ...Array.from({ length: this.#drawn.keys }, (_, place) => this.#key(place))];
     const entries = await Promise.all(keys.map((key) => clerk.get(key)));
     this.#valueBytes = entries.reduce((sum, { value }) => sum + sizeOf(value), 0);
   };
 
-  /** How many bytes of state a server needs, as of the last {@link look}. */
+  /** How many bytes of state a server needs, as of the last {@link readKeys}. */
   get stateBytes(): number {
     const { keys, width } = this.#drawn;
     return (

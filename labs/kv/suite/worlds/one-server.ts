@@ -59,15 +59,15 @@ async function begin(
 ): Promise<StartedTask[]> {
   const client = cluster.client(place);
   const seed = seeds[place] ?? place;
-  const begun = [await cluster.begin(client, 'a load', clients.load(seed, place))];
-  if (world.locks === 'none') return begun;
+  const started = [await cluster.begin(client, 'a load', clients.load(seed, place))];
+  if (world.locks === 'none') return started;
   const isDoubtful = world.locks === 'in doubt';
   const holdMs = isDoubtful ? LONG_HOLD_MS : HOLD_MS;
   for (const [handle, name] of (place === 0 ? world.handles : ['l']).entries()) {
     const turns = takeTurns({ count: 0 }, { seed: seed + handle, isDoubtful, holdMs, name });
-    begun.push(await cluster.begin(client, 'a lock', turns));
+    started.push(await cluster.begin(client, 'a lock', turns));
   }
-  return begun;
+  return started;
 }
 
 /** How many puts are measured. */
@@ -98,7 +98,7 @@ async function boundSaved(cluster: Cluster, clients: DrawnClients): Promise<void
     await Promise.all(Array.from({ length: VISITORS }, () => clients.append(clients.make(machine))));
     await clients.append(clients.staying(machine));
   });
-  await cluster.run(one, 'a look', clients.look);
+  await cluster.run(one, 'a look', clients.readKeys);
   await cluster.plannedRestart(server);
   cluster.world.bound('bytes saved for a planned restart', cluster.savedBytes(server), {
     atMost: clients.stateBytes,
@@ -153,8 +153,8 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
   const { network } = cluster;
   const server = cluster.at(0);
   const clients = new DrawnClients(cluster, plan.world);
-  const begun: StartedTask[] = [];
-  for (const place of cluster.clients.keys()) begun.push(...(await begin(cluster, clients, plan, place)));
+  const started: StartedTask[] = [];
+  for (const place of cluster.clients.keys()) started.push(...(await begin(cluster, clients, plan, place)));
   for (const { workMs, event, deafMs } of plan.rounds) {
     await cluster.sleep(workMs);
     // A client that crashed while holding a lock would hold it forever.
@@ -162,7 +162,7 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
       cluster.crash(cluster.client(1));
       cluster.restart(cluster.client(1));
       await cluster.sleep(BOOT_MS);
-      begun.push(...(await begin(cluster, clients, plan, 1)));
+      started.push(...(await begin(cluster, clients, plan, 1)));
     }
     if (event.startsWith('deaf')) {
       for (const client of cluster.clients.slice(0, -1)) network.block(server, client);
@@ -170,13 +170,13 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
     }
     if (event.endsWith('restart')) {
       await cluster.plannedRestart(server);
-      if (cluster.answers > 0 && !begun.every((task) => cluster.hasEnded(task))) cluster.reached(RESTARTED);
+      if (cluster.answers > 0 && !started.every((task) => cluster.hasEnded(task))) cluster.reached(RESTARTED);
     }
     for (const client of cluster.clients) network.unblock(server, client);
   }
   await cluster.stop();
   // Every client that waits for a lock still gets its turn.
-  await cluster.recover(begun, { withinMs: 2 * SETTLE_MS });
+  await cluster.recover(started, { withinMs: 2 * SETTLE_MS });
   await boundSaved(cluster, clients);
   await boundItems(cluster, clients);
 }

@@ -88,12 +88,12 @@ class Recent {
 export async function checkRepaired(cluster: Cluster, clients: DrawnClients): Promise<void> {
   const { maxClerks = 2, ...settings }: KvSettings = cluster.world.settings;
   const one = cluster.client(0);
-  await cluster.run(one, 'a look', clients.look);
+  await cluster.run(one, 'a look', clients.readKeys);
   // Wait for the last duplicate to arrive.
   await cluster.sleep(3 * ELECTION_MS);
   await checkCosts(cluster, settings);
   boundState(cluster, clients);
-  if (settings.reads === 'lease') await lookWithoutLease(cluster, clients);
+  if (settings.reads === 'lease') await readWithoutLease(cluster, clients);
   const recent = new Recent(clients, maxClerks);
   // Each new clerk may wait for a server that is down, so one operation's time limit isn't enough.
   const writeInTurn = (): Promise<void> =>
@@ -108,7 +108,7 @@ export async function checkRepaired(cluster: Cluster, clients: DrawnClients): Pr
     // The paused server catches up from a snapshot, and then becomes the leader.
     if (settings.maxLogBytes !== undefined && last === undefined)
       await cluster.run(one, 'enough for a snapshot', recent.fill);
-    await cluster.run(one, 'a look at what the next leader has', clients.look);
+    await cluster.run(one, 'a look at what the next leader has', clients.readKeys);
     cluster.world.resume(leader);
     cluster.restart(leader);
     last = leader;
@@ -117,16 +117,16 @@ export async function checkRepaired(cluster: Cluster, clients: DrawnClients): Pr
   cluster.restart(...cluster.servers);
   await writeInTurn();
   await cluster.run(one, 'a client that was away', recent.comeBack);
-  await cluster.run(one, 'a look after a power failure', clients.look);
+  await cluster.run(one, 'a look after a power failure', clients.readKeys);
   boundState(cluster, clients);
 }
 
 /** Without a valid lease, reads must contact the other servers. */
-async function lookWithoutLease(cluster: Cluster, clients: DrawnClients): Promise<void> {
+async function readWithoutLease(cluster: Cluster, clients: DrawnClients): Promise<void> {
   const leader = await cluster.waitForLeader();
   const late = cluster.servers.map((server) => slowDirection(server, leader, LATE_MS));
   cluster.network.use(compose(labrpc(), ...late));
-  await cluster.run(cluster.client(0), 'a look while answers are late', clients.look);
+  await cluster.run(cluster.client(0), 'a look while answers are late', clients.readKeys);
   cluster.network.use(labrpc());
 }
 

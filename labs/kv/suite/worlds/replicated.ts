@@ -89,28 +89,28 @@ export async function beginLoads(
   seeds: readonly number[],
   only?: number,
 ): Promise<StartedTask[]> {
-  const begun: StartedTask[] = [];
+  const started: StartedTask[] = [];
   for (const [i, client] of cluster.clients.entries())
     if (only === undefined || i === only)
-      begun.push(await cluster.begin(client, 'a load', clients.load(seeds[i] ?? i, i)));
-  return begun;
+      started.push(await cluster.begin(client, 'a load', clients.load(seeds[i] ?? i, i)));
+  return started;
 }
 
 /** Stops the clients. Their last operations must end in a quiet period. */
 export async function endLoads(
   cluster: Cluster,
-  begun: readonly StartedTask[],
+  started: readonly StartedTask[],
   without: readonly NodeId[] = [],
 ): Promise<void> {
   await cluster.stop();
-  await cluster.recover(begun, { without });
+  await cluster.recover(started, { without });
 }
 
 /** Deposes leaders, runs on bare majorities, and then checks the repaired cluster. */
 export async function play(cluster: Cluster, plan: Plan): Promise<void> {
   const { world, turns, rounds, seeds } = plan;
   const clients = new DrawnClients(cluster, world);
-  let begun = await beginLoads(cluster, clients, seeds);
+  let started = await beginLoads(cluster, clients, seeds);
   const led = new Set<NodeId>();
   /** Each client crashes at most once, because unfinished writes slow down the linearizability check. */
   const crashed = new Set<NodeId>();
@@ -122,25 +122,25 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
       cluster.crash(victim);
       cluster.restart(victim);
       await cluster.sleep(BOOT_MS);
-      begun = [...begun, ...(await beginLoads(cluster, clients, seeds, turn.victim))];
+      started = [...started, ...(await beginLoads(cluster, clients, seeds, turn.victim))];
     }
-    begun = [...begun, ...(await takeTurn(cluster, clients, turn, roles))];
+    started = [...started, ...(await takeTurn(cluster, clients, turn, roles))];
   }
   if (world.outageMs > 0) {
     cluster.crash(...cluster.servers);
     await cluster.sleep(world.outageMs);
   }
-  await endLoads(cluster, begun);
+  await endLoads(cluster, started);
   const replicas = { servers: cluster.servers, leader: () => cluster.leader() };
-  begun = [];
+  started = [];
   for (const round of rounds) {
     cluster.network.use(drawnNetwork(world));
-    begun = [...begun, ...(await beginLoads(cluster, clients, seeds))];
+    started = [...started, ...(await beginLoads(cluster, clients, seeds))];
     const { isOverlap } = await bareMajority(cluster.world, replicas, round);
     if (isOverlap) cluster.reached(OVERLAP);
-    if (round.heals) await endLoads(cluster, begun);
+    if (round.heals) await endLoads(cluster, started);
   }
-  await endLoads(cluster, begun, cluster.drawAbsent());
+  await endLoads(cluster, started, cluster.drawAbsent());
   await checkRepaired(cluster, clients);
 }
 
@@ -150,10 +150,10 @@ const LOAD_MS = 1_500;
 /** Runs the clients over the plan's links, without any other fault. */
 export async function playLoads(cluster: Cluster, { world, seeds }: Plan): Promise<void> {
   const clients = new DrawnClients(cluster, world);
-  const begun = await beginLoads(cluster, clients, seeds);
+  const started = await beginLoads(cluster, clients, seeds);
   await cluster.sleep(LOAD_MS);
-  await endLoads(cluster, begun);
-  await cluster.run(cluster.client(0), 'a look', clients.look);
+  await endLoads(cluster, started);
+  await cluster.run(cluster.client(0), 'a look', clients.readKeys);
 }
 
 /** A test's length and points. */

@@ -26,7 +26,7 @@ interface Plan {
 async function play(cluster: Cluster, { world, shortRounds, seeds }: Plan): Promise<void> {
   const clients = new DrawnClients(cluster, world);
   await cluster.waitForLeader();
-  const begun = await beginLoads(cluster, clients, seeds);
+  const started = await beginLoads(cluster, clients, seeds);
   const productive = await playShortRounds(cluster.world, shortRounds, {
     servers: cluster.servers,
     disk: promptDisk(),
@@ -34,8 +34,8 @@ async function play(cluster: Cluster, { world, shortRounds, seeds }: Plan): Prom
     statusOf: (server) => cluster.below(server)?.status,
   });
   if (productive >= PRODUCTIVE_ROUNDS) cluster.reached(RETURNED);
-  await endLoads(cluster, begun, cluster.drawAbsent());
-  await cluster.run(cluster.client(0), 'a look at what the next leader has', clients.look);
+  await endLoads(cluster, started, cluster.drawAbsent());
+  await cluster.run(cluster.client(0), 'a look at what the next leader has', clients.readKeys);
 }
 
 /** Tests a store whose leaders are deposed again and again while requests wait on them. */

@@ -42,34 +42,34 @@ class Operations {
   /** @param isFirst gives the operation a new clerk, which may have to open a session. */
   async prepare(operation: Contender<KvClerk>, isFirst: boolean): Promise<EpisodeRun> {
     const cluster = this.#cluster;
-    await this.#look();
+    await this.#read();
     const leader = cluster.leader();
     const tasks: StartedTask[] = (this.#tasks = []);
     return {
       roleOf: (node) => (node === leader ? 'leader' : cluster.servers.includes(node) ? 'follower' : 'client'),
       begin: async () => {
-        const begun = await cluster.begin(cluster.client(0), operation.name, async (machine) => {
+        const started = await cluster.begin(cluster.client(0), operation.name, async (machine) => {
           if (isFirst || this.#clerk === undefined) this.#clerk = machine.makeClerk();
           await operation.perform(this.#clerk, { key: KEY, other: KEY, version: this.#version });
         });
-        tasks.push(begun);
+        tasks.push(started);
       },
       isDone: () => tasks.every((task) => cluster.hasEnded(task)),
-      check: () => cluster.recover(tasks).then(() => this.#look()),
+      check: () => cluster.recover(tasks).then(() => this.#read()),
     };
   }
 
   /** Has the second client write the key. */
   async interfere(): Promise<void> {
     const cluster = this.#cluster;
-    const begun = await cluster.begin(cluster.client(1), 'an append', async () => {
+    const started = await cluster.begin(cluster.client(1), 'an append', async () => {
       await this.#reader?.append(KEY, cluster.token());
     });
-    this.#tasks.push(begun);
+    this.#tasks.push(started);
     await cluster.sleep(POLL_MS);
   }
 
-  #look(): Promise<void> {
+  #read(): Promise<void> {
     return this.#cluster.run(this.#cluster.client(1), 'a look', async (machine) => {
       this.#reader ??= machine.makeClerk();
       this.#version = (await this.#reader.get(KEY)).version;

@@ -152,7 +152,7 @@ export async function takeTurn(
   // The new clock rates take effect at the next heartbeat.
   await cluster.sleep(turn.calmMs);
   if (turn.isMute) for (const client of clients) network.block(leader, client);
-  const begun = turn.overlap === 0 ? await answeredWrite(cluster, drawn, turn) : [];
+  const started = turn.overlap === 0 ? await answeredWrite(cluster, drawn, turn) : [];
   if (turn.overlap > 0) await world.overlap([leader], { count: turn.overlap, withinMs: HEARTBEATS_MS });
   cluster.cut(everyOther(clients, turn.faithful), others);
   cluster.cut(everyOther(clients, 1 - turn.faithful), [leader]);
@@ -168,13 +168,13 @@ export async function takeTurn(
   const latest = world.now + 2 * ELECTION_MS;
   while (world.isUp(others[0] ?? '') && cluster.leader(others) === undefined && world.now < latest)
     await cluster.sleep(2);
-  begun.push(...(await compare(cluster, drawn, turn)));
+  started.push(...(await compare(cluster, drawn, turn)));
   await cluster.sleep(turn.aloneMs);
   network.heal();
   world.resume(leader);
   cluster.restart(...servers);
   delayApply(cluster, servers, 0);
-  return begun;
+  return started;
 }
 
 /**

@@ -101,7 +101,7 @@ const MAX_TASKS = 40;
 const LONGEST_FORM = 800;
 
 /** Builds the inputs and options of a drawn job. */
-export function makeJob(draw: Draw, drawn: DrawnJob, trouble: PoisonOutcome = 'skipped'): JobOptions {
+export function makeJob(draw: Draw, drawn: DrawnJob, outcome: PoisonOutcome = 'skipped'): JobOptions {
   const { app, form, repeats, ownWords, reduceTasks, memoryBytes, isPoisoned, usesDefaults } = drawn;
   const plain = drawInputs(draw, { ...drawn, files: Math.max(drawn.files, isPoisoned ? 1 : 0) });
   // Keep the number of tasks low, and the split size even.
@@ -124,7 +124,7 @@ export function makeJob(draw: Draw, drawn: DrawnJob, trouble: PoisonOutcome = 's
     text: i % 2 === 0 ? withPoison(text, i, draw) : text,
   }));
   const made = { inputs, memoryBytes, usesDefaults, job };
-  switch (trouble) {
+  switch (outcome) {
     case 'skipped':
       return { ...made, app: 'poisoned-corners', isBad, job: { ...job, skipBadRecords: true } };
     case 'map':

@@ -89,12 +89,12 @@ interface Posted {
   readonly keyMs: number;
 }
 
-function post(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob, trouble: PoisonOutcome): Posted {
+function post(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob, outcome: PoisonOutcome): Posted {
   const { job, strike, isOneStuck } = drawn;
   const several = cluster.workers.length > 1;
   const backupTasks = drawn.backupTasks && (strike !== 'lost' || !several);
   const isStuck = isOneStuck && backupTasks && several && !job.isPoisoned;
-  const made = makeJob(cluster.draw, job, trouble);
+  const made = makeJob(cluster.draw, job, outcome);
   const pace = paceOf(made, job, drawn);
   const expected = cluster.post({
     ...made,
@@ -104,7 +104,7 @@ function post(cluster: Cluster, world: JobsPlan['world'], drawn: OneJob, trouble
       ...made.job,
       ...(backupTasks && job.usesDefaults ? {} : { backupTasks }),
       // Turn skipping on. With one machine the record fails only once, so it must not be skipped.
-      ...(trouble === 'at first' && job.isPoisoned && !several ? { skipBadRecords: true } : {}),
+      ...(outcome === 'at first' && job.isPoisoned && !several ? { skipBadRecords: true } : {}),
     },
   });
   const isPlain = !world.loses && world.bytesPerMs === 0;

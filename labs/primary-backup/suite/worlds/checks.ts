@@ -183,7 +183,7 @@ async function untilAtDisk({ world, live }: Cluster, operation: 'read' | 'write'
 /** Crashes the live server during a request, and checks that the client still gets its answer in time. */
 async function failOverAtWork(cluster: Cluster, clients: Clients, guest: GuestName): Promise<void> {
   const { world, kv, disk, storage } = cluster;
-  const patience = [kv.patienceMs, disk.patienceMs] as const;
+  const waitLimits = [kv.patienceMs, disk.patienceMs] as const;
   [kv.patienceMs, disk.patienceMs] = [FAILOVER_MS, PASS_MS];
   storage.times = QUICK_DISK_MS;
   storage.failsEvery = undefined;
@@ -193,5 +193,5 @@ async function failOverAtWork(cluster: Cluster, clients: Clients, guest: GuestNa
   else await world.sleep(world.draw.integer(0, 3_000) / 1_000);
   await failOver(cluster);
   await working;
-  [kv.patienceMs, disk.patienceMs] = patience;
+  [kv.patienceMs, disk.patienceMs] = waitLimits;
 }

@@ -99,30 +99,30 @@ export class Check {
   /** A server replies to a request. Returns false if we don't recognize the reply. */
   #replied(server: Server, at: RepliedFact): boolean {
     const { model } = this;
-    const handling = server.handling.get(at.received);
+    const inProgress = server.handling.get(at.received);
     server.handling.delete(at.received);
-    if (handling === undefined || at.error !== undefined) return true;
-    const { request } = handling;
+    if (inProgress === undefined || at.error !== undefined) return true;
+    const { request } = inProgress;
     const reply = readReply(request, at.value);
     if (reply === undefined) return false;
 
-    const isStale = request.term < handling.term;
+    const isStale = request.term < inProgress.term;
     // Such a request must not restart the election timer, but in faulty code it often does.
     if (!reply.isYes && (request.kind === 'vote' || isStale)) server.timer?.rejected.push(at);
 
     if (isStale) {
-      checkStaleRequest(model, server, handling, reply, at);
+      checkStaleRequest(model, server, inProgress, reply, at);
       if (reply.isYes && request.kind === 'append') checkTermAdopted(model, server, request.term, at);
     } else if (request.kind === 'vote') {
-      if (reply.isYes) checkGrantedVote(model, server, handling, at);
-      else checkDeniedVote(model, server, handling, reply, at);
+      if (reply.isYes) checkGrantedVote(model, server, inProgress, at);
+      else checkDeniedVote(model, server, inProgress, reply, at);
     } else {
       if (reply.isYes) {
-        if (model.knowsLogs) checkAccepted(model, server, handling, at);
+        if (model.knowsLogs) checkAccepted(model, server, inProgress, at);
         server.accepted = at.received;
       } else if (model.knowsLogs && reply.term <= request.term) {
         // With a later term, the rejection would say nothing about the log.
-        checkRejected(model, server, handling, at);
+        checkRejected(model, server, inProgress, at);
       }
       checkTermAdopted(model, server, request.term, at);
     }

@@ -114,13 +114,13 @@ function beginLeadership(model: Model, server: Server, term: number, last: Entry
 export function checkGrantedVote(
   model: Model,
   server: Server,
-  handling: RequestInProgress,
+  request: RequestInProgress,
   at: RepliedFact,
 ): void {
-  const { term, last } = handling.request;
+  const { term, last } = request.request;
   const candidate = at.call.node;
   // The server decided at some point between the request's arrival and its reply. It had this much all along.
-  const voterLog = model.tree.common(handling.atLeast, server.atLeast);
+  const voterLog = model.tree.common(request.atLeast, server.atLeast);
   // A duplicate request may get the same vote again, even if the log has grown since.
   const isFirstVote = !server.votes.has(term);
   if (model.knowsLogs && isFirstVote && last !== undefined && isAhead(voterLog, last)) {
@@ -139,19 +139,19 @@ export function checkGrantedVote(
 export function checkDeniedVote(
   model: Model,
   server: Server,
-  handling: RequestInProgress,
+  request: RequestInProgress,
   reply: Reply,
   at: RepliedFact,
 ): void {
-  const { term, last } = handling.request;
+  const { term, last } = request.request;
   // Only in a term that is new to the server can we be sure that its vote was free.
-  if (reply.term > term || handling.term >= term) return;
+  if (reply.term > term || request.term >= term) return;
   // A server may ignore candidates while it believes in a leader (Raft §6).
   const quietMs = server.steadyMs(server.accepted?.atMs ?? 0, at.received.atMs);
   if (server.isLeader || quietMs < MAX_TIMEOUT_MS) return;
-  if (last === undefined || !model.knowsLogs || mayBeAhead(server, handling, last)) return;
+  if (last === undefined || !model.knowsLogs || mayBeAhead(server, request, last)) return;
 
-  const values = { node: server.id, candidate: at.call.node, term, own: handling.term };
+  const values = { node: server.id, candidate: at.call.node, term, own: request.term };
   const possibleLogs = server.exactly === undefined ? server.atMost : [server.exactly];
   const logs = possibleLogs.map((log) => say('ends', { last: model.show(log) }));
   const lastVote = [...server.votes.values()].at(-1);
@@ -173,11 +173,11 @@ export function checkDeniedVote(
 }
 
 /** Reports whether the voter's log may have been more up to date than the candidate's. */
-function mayBeAhead(server: Server, handling: RequestInProgress, candidateLog: EntryId): boolean {
+function mayBeAhead(server: Server, request: RequestInProgress, candidateLog: EntryId): boolean {
   if (server.exactly !== undefined) return isAhead(server.exactly, candidateLog);
   // A former leader may have appended entries that it never sent.
   if (server.leadership !== undefined && server.leadership.term >= candidateLog.term) return true;
-  const possibleLogs = [...server.atMost, ...handling.atMost];
+  const possibleLogs = [...server.atMost, ...request.atMost];
   return possibleLogs.some((log) => isAhead(log, candidateLog));
 }
 

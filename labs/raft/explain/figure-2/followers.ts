@@ -35,12 +35,12 @@ export function widenBounds(model: Model, server: Server, { kind, term, commit =
 export function checkAccepted(
   model: Model,
   server: Server,
-  handling: RequestInProgress,
+  request: RequestInProgress,
   at: RepliedFact,
 ): void {
-  const { term, prev, last, isPiece } = handling.request;
+  const { term, prev, last, isPiece } = request.request;
   if (prev === undefined || last === undefined || isPiece === true) return;
-  const mayMatch = model.mayHave(handling, prev) || model.mayHave(server, prev);
+  const mayMatch = model.mayHave(request, prev) || model.mayHave(server, prev);
   if (!mayMatch) {
     model.report(skippedCheck(model, server, prev, last, at));
     return;
@@ -61,7 +61,7 @@ function skippedCheck(
   at: RepliedFact,
 ): RuleViolation {
   const possibleLogs = server.atMost.map((log) => model.showInstead(log, prev));
-  const breach: RuleViolation = {
+  const violation: RuleViolation = {
     title: 'consistency check skipped',
     at,
     summary: say('wrong/accepted', { node: server.id, prev: model.show(prev), own: possibleLogs }),
@@ -70,7 +70,7 @@ function skippedCheck(
   };
   // Some solutions don't check heartbeats, and don't act on them either. That's harmless once the log catches up.
   const isHeartbeat = last.index === prev.index;
-  return isHeartbeat ? { ...breach, isOver: () => model.mayHave(server, prev) } : breach;
+  return isHeartbeat ? { ...violation, isOver: () => model.mayHave(server, prev) } : violation;
 }
 
 /** Remembers the replies that a report will show if the server later acts as if it lacked these entries. */
@@ -92,17 +92,17 @@ function noteAcknowledgement(server: Server, last: EntryId, at: RepliedFact): vo
 export function checkRejected(
   model: Model,
   server: Server,
-  handling: RequestInProgress,
+  request: RequestInProgress,
   at: RepliedFact,
 ): void {
-  const { kind, term, prev } = handling.request;
+  const { kind, term, prev } = request.request;
   if (kind !== 'append' || prev === undefined || server.offeredTerm > term) return;
   // A leader may call all servers, and ignore its own request.
   if (at.call.node === server.id) return;
   // Some solutions reject a request that a newer one has overtaken.
   const lastAcceptedEvent = server.accepted?.call.event ?? 0;
   if (prev.index < server.settled || lastAcceptedEvent >= at.call.event) return;
-  const mustMatch = model.tree.has(handling.atLeast, prev) && model.tree.has(server.atLeast, prev);
+  const mustMatch = model.tree.has(request.atLeast, prev) && model.tree.has(server.atLeast, prev);
   if (!mustMatch) return;
 
   const hasAcceptedSince = (): boolean => (server.accepted?.atMs ?? 0) > at.atMs;
@@ -132,25 +132,25 @@ function explainRejection(model: Model, server: Server, prev: EntryId): Explanat
 export function checkStaleRequest(
   model: Model,
   server: Server,
-  handling: RequestInProgress,
+  request: RequestInProgress,
   reply: Reply,
   at: RepliedFact,
 ): void {
-  const { kind, term, prev, last } = handling.request;
+  const { kind, term, prev, last } = request.request;
   // Faulty code may take the entries whatever it replies. That shows only when it next asks for votes.
   const hasEntries = prev !== undefined && last !== undefined && last.index > prev.index;
   if (hasEntries) server.staleOffers.push({ at, end: last });
   // A reply to InstallSnapshot doesn't show whether the server took the snapshot.
   if (kind === 'snapshot') return;
   if (!reply.isYes) {
-    checkTermInRejection(model, handling, reply, at);
+    checkTermInRejection(model, request, reply, at);
     return;
   }
   const { method, node: from } = at.call;
   model.report({
     title: 'stale request accepted',
     at,
-    summary: say('wrong/stale term', { node: server.id, from, method, term, own: handling.term }),
+    summary: say('wrong/stale term', { node: server.id, from, method, term, own: request.term }),
     rule: say('rule/stale term', {}),
   });
 }
@@ -158,18 +158,18 @@ export function checkStaleRequest(
 /** Checks that the rejection of a deposed leader's request has a later term. Without it, that leader stays on. */
 function checkTermInRejection(
   model: Model,
-  handling: RequestInProgress,
+  inProgress: RequestInProgress,
   reply: Reply,
   at: RepliedFact,
 ): void {
-  const { request } = handling;
+  const { request } = inProgress;
   if (request.kind !== 'append' || reply.term > request.term) return;
   const from = at.call.node;
   const sender = model.servers.get(from);
   model.report({
     title: 'old term in a reply',
     at,
-    summary: say('wrong/reply term', { node: at.node, from, term: reply.term, own: handling.term }),
+    summary: say('wrong/reply term', { node: at.node, from, term: reply.term, own: inProgress.term }),
     rule: say('rule/reply term', {}),
     isOver: () => sender?.isLeader !== true || sender.term > request.term,
   });

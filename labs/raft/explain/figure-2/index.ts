@@ -32,8 +32,8 @@ export function figure2(run: LogRun): Finding[] {
   // After an unknown message, we can't tell whether the cluster has recovered. Only permanent damage is certain.
   const hasLostTrack = stoppedAt !== undefined && !model.isStopped && stoppedAt.kind !== 'gap';
   if (hasLostTrack) breaches = breaches.filter(({ isOver }) => isOver === undefined);
-  const relevant = breaches.filter((breach) => isInTime(run, breach));
-  return relevant.map((breach) => describeBreach(model, breach));
+  const relevant = breaches.filter((violation) => isInTime(run, violation));
+  return relevant.map((violation) => describeBreach(model, violation));
 }
 
 function checkTimers(run: LogRun, model: Model): void {
@@ -56,8 +56,8 @@ function isInTime(run: LogRun, { title, at, isOver }: RuleViolation): boolean {
   return at.atMs >= termStartMs || isStillAtWork;
 }
 
-function describeBreach(model: Model, breach: RuleViolation): Finding {
-  const { title, at, blame, summary, rule, steps = [], remark } = breach;
+function describeBreach(model: Model, violation: RuleViolation): Finding {
+  const { title, at, blame, summary, rule, steps = [], remark } = violation;
   const distinctSteps = [...new Set([...steps, at])];
   const rows = distinctSteps.map((step) => step && describeStep(model, step));
   return { summary, rule, wrong: { title, at, blame }, evidence: [...rows, remark] };

@@ -60,18 +60,18 @@ function entryNotInLog(
     entry: model.show(entry),
     own: model.showInstead(leadership.last, entry),
   });
-  const breach: RuleViolation = {
+  const violation: RuleViolation = {
     title: 'request differs from the log',
     blame: true,
     at,
     summary,
     rule: say('rule/not in the log', {}),
   };
-  if (entry !== request.prev) return breach;
+  if (entry !== request.prev) return violation;
   // A follower merely rejects a wrong prevLogTerm, so the harm ends once it accepts a later request.
   const follower = model.servers.get(at.to);
   const isOver = (): boolean => (follower?.accepted?.call.atMs ?? 0) > at.atMs;
-  return { ...breach, isOver };
+  return { ...violation, isOver };
 }
 
 /** Says which part of the request named this entry. */

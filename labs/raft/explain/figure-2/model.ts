@@ -173,7 +173,7 @@ export class Model {
   readonly leaderships = new Map<number, Leadership>();
   /** The last entry that a leader has had the right to commit. */
   committed = START;
-  /** False once a request has left out its log positions, or a breach has damaged a log. The other rules go on. */
+  /** False once a request has left out its log positions, or a violation has damaged a log. The other rules go on. */
   knowsLogs = true;
   /** The index that stands for an empty log in messages: 0, or -1. */
   origin = 0;
@@ -181,7 +181,7 @@ export class Model {
   commitOrigin: number | undefined;
   /** The time of the latest fact. */
   nowMs = 0;
-  /** Every rule relies on terms or on logs, so the check ends once a breach has damaged both. */
+  /** Every rule relies on terms or on logs, so the check ends once a violation has damaged both. */
   isStopped = false;
   readonly #breaches = new Map<string, RuleViolation>();
 
@@ -191,8 +191,8 @@ export class Model {
 
   /** The steps from which the cluster hasn't recovered, oldest first. */
   breachesAt(endMs: number): RuleViolation[] {
-    const lasting = [...this.#breaches.values()].filter((breach) => !hasRecoveredFrom(breach));
-    const certain = lasting.filter((breach) => this.#isPastGrace(breach, endMs));
+    const lasting = [...this.#breaches.values()].filter((violation) => !hasRecoveredFrom(violation));
+    const certain = lasting.filter((violation) => this.#isPastGrace(violation, endMs));
     return certain.sort((a, b) => a.at.atMs - b.at.atMs);
   }
 
@@ -202,16 +202,16 @@ export class Model {
     return steadyMs > graceMs;
   }
 
-  /** Records a breach. A mistake tends to repeat, so we keep only a server's first lasting breach of each kind. */
-  report(breach: RuleViolation): void {
-    const key = `${breach.at.node} ${breach.title}`;
+  /** Records a violation. A mistake tends to repeat, so we keep only a server's first lasting one of each kind. */
+  report(violation: RuleViolation): void {
+    const key = `${violation.at.node} ${violation.title}`;
     const known = this.#breaches.get(key);
-    if (known === undefined || hasRecoveredFrom(known)) this.#breaches.set(key, breach);
+    if (known === undefined || hasRecoveredFrom(known)) this.#breaches.set(key, violation);
     // Our bounds assume that the servers follow the rules. After permanent damage, they would accuse correct steps.
-    const isPermanent = breach.isOver === undefined;
-    if (!isPermanent || !canCause(breach.title, 'log')) return;
+    const isPermanent = violation.isOver === undefined;
+    if (!isPermanent || !canCause(violation.title, 'log')) return;
     this.knowsLogs = false;
-    if (canCause(breach.title, 'terms')) this.isStopped = true;
+    if (canCause(violation.title, 'terms')) this.isStopped = true;
   }
 
   isMajority(count: number): boolean {

@@ -66,8 +66,8 @@ export async function leaderWithOneFollower(cluster: Cluster): Promise<Pair> {
 export async function committedAt(cluster: Cluster, leader: NodeId): Promise<number | undefined> {
   const started = await cluster.start(leader, 'precious');
   if (started === undefined) return undefined;
-  const patience = { withinMs: ATTEMPT_MS, everyMs: WATCH_MS };
-  return (await appliedUnlessElection(cluster, cluster.servers, started, patience))
+  const waitLimits = { withinMs: ATTEMPT_MS, everyMs: WATCH_MS };
+  return (await appliedUnlessElection(cluster, cluster.servers, started, waitLimits))
     ? started.index
     : undefined;
 }

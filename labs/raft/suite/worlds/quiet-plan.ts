@@ -121,22 +121,22 @@ export const HARDEST: PartFaults = {
 };
 
 /** Returns a round for each combination that matters. The seed picks their order, and everything else. */
-export function drawQuietRounds(draw: Draw, taught: PartFaults): QuietRound[] {
+export function drawQuietRounds(draw: Draw, partFaults: PartFaults): QuietRound[] {
   const rounds: QuietRound[] = [];
-  for (const ending of taught.endings) {
+  for (const ending of partFaults.endings) {
     for (const isBare of [false, true])
       rounds.push({ kind: 'commands', ending, isBare, ...drawEach(draw, LAST_COMMANDS) });
   }
-  for (const snapshot of taught.snapshots) {
+  for (const snapshot of partFaults.snapshots) {
     for (const leader of LEADERS) {
-      for (const obstacle of taught.obstacles) {
+      for (const obstacle of partFaults.obstacles) {
         // A service that restarts is no longer busy.
-        const absence = obstacle === 'busy service' ? 'cut' : draw.pick(taught.absences);
+        const absence = obstacle === 'busy service' ? 'cut' : draw.pick(partFaults.absences);
         rounds.push({ kind: 'catch up', leader, obstacle, absence, snapshot, ...drawEach(draw, CATCH_UP) });
       }
     }
   }
-  const heirs = taught.delays.flatMap((delay) =>
+  const heirs = partFaults.delays.flatMap((delay) =>
     ROLES.flatMap((role) => NEWS.map((news): SuccessorRound => ({ kind: 'heir', role, news, delay }))),
   );
   return [...draw.sample(rounds, rounds.length), ...draw.sample(heirs, heirs.length)];

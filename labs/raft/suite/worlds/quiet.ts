@@ -228,7 +228,7 @@ const DEMAND =
   'Then no more commands arrive, and a minority may stay away. The leader must still commit what it has ' +
   'accepted, and every connected server must apply as much as the leader (Raft §5.3; Figure 2).';
 
-function quietTest(part: string, taught: PartFaults, title: string, events: string): Test<Cluster> {
+function quietTest(part: string, partFaults: PartFaults, title: string, events: string): Test<Cluster> {
   return defineGeneralTest<Cluster, QuietRound[]>({
     id: `raft/${part}/quiet-worlds`,
     title,
@@ -236,9 +236,9 @@ function quietTest(part: string, taught: PartFaults, title: string, events: stri
     points: 1,
     servers: 5,
     network: reliable,
-    settings: { snapshots: !taught.snapshots.includes('none'), changesData: true },
+    settings: { snapshots: !partFaults.snapshots.includes('none'), changesData: true },
     situations: { [CAUGHT_UP]: 'always' },
-    plan: (draw) => drawQuietRounds(draw, taught),
+    plan: (draw) => drawQuietRounds(draw, partFaults),
     run: play,
   });
 }

@@ -31,13 +31,13 @@ interface Repaired {
   readonly snapshots: boolean;
   readonly bursts: readonly Burst[];
   /** How long a commit may take after servers have restarted. */
-  readonly patience: Parameters<Cluster['agree']>[2];
+  readonly waitLimits: Parameters<Cluster['agree']>[2];
 }
 
 /** Checks a repaired cluster against the limits for a healthy one. */
 export async function checkRepaired(
   cluster: Cluster,
-  { snapshots, bursts, patience }: Repaired,
+  { snapshots, bursts, waitLimits }: Repaired,
   idleAtFirst: number,
 ): Promise<void> {
   const { world, size } = cluster;
@@ -46,10 +46,10 @@ export async function checkRepaired(
   // That would include the large commands below.
   if (!isRaft) await cluster.sleep(LATEST_MS);
   for (const burst of bursts) await checkBurst(cluster, snapshots ? { ...burst, characters: 1 } : burst);
-  await cluster.agree('quiet', size, patience);
+  await cluster.agree('quiet', size, waitLimits);
   await checkIdle(cluster, idleAtFirst);
   await checkInARow(cluster, snapshots ? 1 : LARGE_CHARACTERS);
-  await checkBoots(cluster, patience);
+  await checkBoots(cluster, waitLimits);
   if (!snapshots || !isRaft) return;
   for (const node of cluster.servers)
     world.bound('bytes of Raft state on disk', cluster.stateBytes(node), {
@@ -105,7 +105,7 @@ async function checkIdle(cluster: Cluster, idleAtFirst: number): Promise<void> {
 }
 
 /** Restarts all servers on a slow network, where split votes are common. The winner must keep its term. */
-async function checkBoots(cluster: Cluster, patience: Repaired['patience']): Promise<void> {
+async function checkBoots(cluster: Cluster, waitLimits: Repaired['waitLimits']): Promise<void> {
   cluster.network.use(distant());
   for (let boots = 0; boots < BOOTS; boots++) {
     cluster.crash(...cluster.servers);
@@ -115,7 +115,7 @@ async function checkBoots(cluster: Cluster, patience: Repaired['patience']): Pro
     checkUndisturbed(cluster, term);
   }
   cluster.network.use(reliable());
-  await cluster.agree('all are back', cluster.size, patience);
+  await cluster.agree('all are back', cluster.size, waitLimits);
 }
 
 /** Nothing has failed, so no server may be in a higher term. */

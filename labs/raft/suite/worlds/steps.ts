@@ -66,7 +66,7 @@ export async function play(cluster: Cluster, plan: Plan): Promise<void> {
   }
   await cluster.quietInStages({ withinMs: patienceFor(plan).withinMs });
   await cluster.agree('repaired', cluster.size, patienceFor(plan));
-  if (plan.isMeasured) await checkRepaired(cluster, { ...plan, patience: patienceFor(plan) }, idleAtFirst);
+  if (plan.isMeasured) await checkRepaired(cluster, { ...plan, waitLimits: patienceFor(plan) }, idleAtFirst);
 }
 
 async function makeEqual(cluster: Cluster, plan: Plan): Promise<void> {

@@ -26,20 +26,20 @@ export async function stayingKey(
 }
 
 /** Gives these groups a reason to take a snapshot. */
-export async function takeSnapshots(scene: MoveContext, gids = scene.gids): Promise<void> {
+export async function takeSnapshots(context: MoveContext, gids = context.gids): Promise<void> {
   await Promise.all(
-    gids.map(async (gid) => scene.load.provokeSnapshot(gid, await stayingKey(scene, gid, 2))),
+    gids.map(async (gid) => context.load.provokeSnapshot(gid, await stayingKey(context, gid, 2))),
   );
 }
 
 /** Restarts these groups from new snapshots, and lets them get back to work. */
-export async function restartFromSnapshots(scene: MoveContext, gids = scene.gids): Promise<void> {
-  await takeSnapshots(scene, gids);
+export async function restartFromSnapshots(context: MoveContext, gids = context.gids): Promise<void> {
+  await takeSnapshots(context, gids);
   // The followers take theirs after the next heartbeat.
-  await scene.world.sleep(MOMENT_MS / 2);
-  await scene.cluster.restartGroups(...gids);
-  for (const gid of gids) await scene.cluster.leaderOf(gid);
-  await scene.world.sleep(MOMENT_MS);
+  await context.world.sleep(MOMENT_MS / 2);
+  await context.cluster.restartGroups(...gids);
+  for (const gid of gids) await context.cluster.leaderOf(gid);
+  await context.world.sleep(MOMENT_MS);
 }
 
 /** Begins a change that needs group `down`, and keeps that group stopped for `ms`. The change must wait for it. */
@@ -75,9 +75,9 @@ export async function healSoon({ world }: Cluster): Promise<void> {
 }
 
 /** Sends a read and a write to a leader whose successor has already committed others. */
-export async function askDeposedLeader(scene: MoveContext, gid: number): Promise<void> {
-  const { cluster, load } = scene;
-  const key = await stayingKey(scene, gid);
+export async function askDeposedLeader(context: MoveContext, gid: number): Promise<void> {
+  const { cluster, load } = context;
+  const key = await stayingKey(context, gid);
   const [reader, writer] = [await load.reader(key, 'c2'), await load.reader(key, 'c2')];
   await cutOffLeader(cluster, gid);
   await load.update([key]);
@@ -87,13 +87,13 @@ export async function askDeposedLeader(scene: MoveContext, gid: number): Promise
 
 /** The leaders miss what a script does. A snapshot must replace their old state, because they may then lead again. */
 export async function withoutLeaders(
-  scene: MoveContext,
+  context: MoveContext,
   script: (leaders: NodeId[]) => Promise<void>,
 ): Promise<void> {
-  const { cluster, world, gids } = scene;
+  const { cluster, world, gids } = context;
   const leaders = await Promise.all(gids.map((gid) => cutOffLeader(cluster, gid)));
   await script(leaders);
-  await takeSnapshots(scene);
+  await takeSnapshots(context);
   world.network.heal();
   await world.sleep(MOMENT_MS);
   for (const leader of leaders) world.timeOut(leader);
@@ -102,11 +102,11 @@ export async function withoutLeaders(
 
 /** Keeps a group from committing as a move begins. A write finds the shard there, but commits after it has left. */
 export async function writeBehindMove(
-  scene: MoveContext,
+  context: MoveContext,
   gid: number,
   move: () => Promise<unknown>,
 ): Promise<void> {
-  const { cluster, world, load, key } = scene;
+  const { cluster, world, load, key } = context;
   const [clerk, leader] = [await load.reader(key), await cluster.leaderOf(gid)];
   const followers = cluster.servers(gid).filter((node) => node !== leader);
   for (const node of followers) world.network.block(node, leader);

@@ -22,19 +22,19 @@ export const deposedOwner = defineTest<Cluster>({
     await cluster.join(1);
     for (const id of [1, 2]) {
       const { servers } = cluster.group(id);
-      const kept = new ClerkCache();
-      const look: Task = async (machine) => {
-        await Promise.all(ONE_OF_EACH.map((key) => kept.of(machine).get(key)));
+      const clerks = new ClerkCache();
+      const read: Task = async (machine) => {
+        await Promise.all(ONE_OF_EACH.map((key) => clerks.of(machine).get(key)));
       };
       await cluster.run(outside, 'appends', appendToAll(cluster));
-      await cluster.run(inside, 'a look of a clerk that then knows where everything is', look);
+      await cluster.run(inside, 'a look of a clerk that then knows where everything is', read);
       const leader = await cluster.waitForLeader(servers);
       const world = [...cluster.servers, outside].filter((node) => node !== leader);
       cluster.cut([leader, inside], world);
       await cluster.join(3 - id);
       await cluster.leave(id);
       await cluster.run(outside, 'looks and appends at the new owner', readAndAppend(cluster));
-      const late = await cluster.begin(inside, 'another look, at the old leader', look);
+      const late = await cluster.begin(inside, 'another look, at the old leader', read);
       await cluster.sleep(QUIET_MS / 2);
       await cluster.run(outside, 'more appends', appendToAll(cluster));
       cluster.network.heal();

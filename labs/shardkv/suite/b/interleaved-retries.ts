@@ -27,16 +27,16 @@ export const interleavedRetries = defineTest<Cluster>({
     for (const round of [0, 1]) {
       const [moving, staying] = [first[round] ?? 0, second[round] ?? 0];
       const keys = [keyOf(moving), keyOf(staying)];
-      const kept = new ClerkCache();
+      const clerks = new ClerkCache();
       // The clerk must know the configuration, or it would send its writes only after the move.
       await cluster.run(deaf, 'a first look', async (machine) => {
-        for (const key of keys) await kept.of(machine).get(key);
+        for (const key of keys) await clerks.of(machine).get(key);
       });
       // Each group gets the clerk's latest writes in one of the rounds.
       const shards = round === 0 ? [moving, staying] : [staying, moving];
       const waiting: StartedTask[] = [];
       for (const shard of shards)
-        waiting.push(await startWithRepliesBlocked(cluster, all(cluster, [1, 2]), kept, [shard]));
+        waiting.push(await startWithRepliesBlocked(cluster, all(cluster, [1, 2]), clerks, [shard]));
       await cluster.move(moving, 2);
       await cluster.run(other, 'looks', readAll(keys), BACKLOG_MS);
       cluster.network.heal();

@@ -23,17 +23,17 @@ export const lostReplies = defineTest<Cluster>({
   settings: { groups: 1, groupSize: 1, clients: 2, maxLogBytes: LOG_BYTES },
   async run(cluster) {
     const { servers } = cluster.group(1);
-    const [kept, other] = [new ClerkCache(), cluster.clerk(cluster.client(1))];
+    const [clerks, other] = [new ClerkCache(), cluster.clerk(cluster.client(1))];
     await cluster.join(1);
     await cluster.run(cluster.client(0), 'a first look', async (machine) => {
-      await kept.of(machine).get(keyOf(0));
+      await clerks.of(machine).get(keyOf(0));
     });
-    const begun = await startWithRepliesBlocked(cluster, servers, kept, [0]);
+    const started = await startWithRepliesBlocked(cluster, servers, clerks, [0]);
     for (let i = 0; i < PUTS; i++) await other.put(keyOf(1), cluster.token(VALUE_BYTES));
     cluster.crash(...servers);
     cluster.restart(...servers);
     cluster.network.heal();
-    await cluster.ended([begun], 'replies could get through again');
+    await cluster.ended([started], 'replies could get through again');
     await other.get(keyOf(0));
     cluster.boundLogs();
   },

@@ -22,7 +22,7 @@ export const quickReturn = defineTest<Cluster, number[]>({
   async run(cluster, [one = 0, two = 0, ...pauses]) {
     await cluster.join(1, 2);
     const moving = await shardsOf(cluster, 1);
-    const begun = await beginLoads(cluster, [one, two], { keys: moving.map((shard) => keyOf(shard)) });
+    const started = await beginLoads(cluster, [one, two], { keys: moving.map((shard) => keyOf(shard)) });
     for (const [round, pause] of pauses.entries()) {
       const shard = moving[round % moving.length] ?? 0;
       await cluster.move(shard, 2);
@@ -35,7 +35,7 @@ export const quickReturn = defineTest<Cluster, number[]>({
       if (round % 3 > 0) await cluster.move(shard, 1);
     }
     await cluster.stop();
-    await cluster.ended(begun, 'a majority of every group was always up', BACKLOG_MS);
+    await cluster.ended(started, 'a majority of every group was always up', BACKLOG_MS);
     await cluster.run(cluster.client(0), 'a last look', readAll(), BACKLOG_MS);
   },
 });

@@ -23,12 +23,12 @@ export const rejectedCopy = defineTest<Cluster>({
   settings: { groups: 2, groupSize: 1, clients: 2 },
   async run(cluster) {
     const clerk = cluster.clerk();
-    const look = (): Promise<void> => cluster.run(cluster.client(1), 'a look', readAll([KEY]));
+    const read = (): Promise<void> => cluster.run(cluster.client(1), 'a look', readAll([KEY]));
     await cluster.join(1, 2);
     await cluster.place({ [KEY]: 1 });
     await clerk.append(KEY, cluster.token());
     await cluster.place({ [KEY]: 2 });
-    await look();
+    await read();
 
     // The clerk still has the old configuration.
     cluster.network.use(compose(reliable(), repetition(AGAIN_MS)));
@@ -38,6 +38,6 @@ export const rejectedCopy = defineTest<Cluster>({
 
     await cluster.place({ [KEY]: 1 });
     await cluster.sleep(AGAIN_MS);
-    await look();
+    await read();
   },
 });

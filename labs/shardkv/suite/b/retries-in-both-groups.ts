@@ -27,13 +27,13 @@ export const retriesInBothGroups = defineTest<Cluster>({
       [first, second, 2],
       [second, first, 1],
     ] as const) {
-      const kept = new ClerkCache();
+      const clerks = new ClerkCache();
       const open: StartedTask[] = [];
       // Send the client's requests to the two groups in turn, so each group sees every other sequence number.
       const [a = 0, b = 0] = from;
       const [c = 0] = to;
       for (const shards of [[a], [c], [b], [c]]) {
-        open.push(await startWithRepliesBlocked(cluster, cluster.servers, kept, shards));
+        open.push(await startWithRepliesBlocked(cluster, cluster.servers, clerks, shards));
       }
       for (const shard of [a, b]) await cluster.move(shard, target);
       await cluster.run(

@@ -26,17 +26,17 @@ export const retries = defineTest<Cluster>({
     await cluster.join(1, 2, 3);
     const shards = await shardsOf(cluster, 1);
     for (const way of [[2], [3, 1]]) {
-      const kept = new ClerkCache();
+      const clerks = new ClerkCache();
       await cluster.run(
         deaf,
         'a write that is heard',
         async (machine) => {
-          await Promise.all(shards.map((shard) => kept.of(machine).append(keyOf(shard), cluster.token())));
+          await Promise.all(shards.map((shard) => clerks.of(machine).append(keyOf(shard), cluster.token())));
         },
         BACKLOG_MS,
       );
-      const begun = await startWithRepliesBlocked(cluster, cluster.servers, kept, shards);
-      if (!cluster.hasEnded(begun)) {
+      const started = await startWithRepliesBlocked(cluster, cluster.servers, clerks, shards);
+      if (!cluster.hasEnded(started)) {
         cluster.reached('writes were waiting for their answers when the shards moved');
       }
       for (const group of way) {
@@ -56,7 +56,7 @@ export const retries = defineTest<Cluster>({
       cluster.restart(...all);
       await cluster.sleep(ELECTION_MS);
       cluster.network.heal();
-      await cluster.ended([begun], 'the client was connected again', BACKLOG_MS);
+      await cluster.ended([started], 'the client was connected again', BACKLOG_MS);
     }
     await cluster.run(other, 'a last look', readAll());
   },

@@ -27,14 +27,14 @@ export const thereAndBack = defineTest<Cluster, number[]>({
     await cluster.join(1, 2, 3);
     const moving = (await shardsOf(cluster, 1)).slice(0, 2);
     const keys = moving.flatMap((shard) => [keyOf(shard), keyOf(shard, 2)]);
-    const begun = await beginLoads(cluster, [one, two, three], { keys, restMs: 25 });
+    const started = await beginLoads(cluster, [one, two, three], { keys, restMs: 25 });
     for (const [round, pause] of pauses.entries()) {
       for (const shard of moving) await cluster.move(shard, [2, 1, 2, 3][round % 4] ?? 1);
       await cluster.sleep(pause);
     }
     await cluster.sleep(QUIET_MS);
     await cluster.stop();
-    await cluster.ended(begun, 'every group was always up', BACKLOG_MS);
+    await cluster.ended(started, 'every group was always up', BACKLOG_MS);
     await cluster.run(cluster.client(0), 'a last look', readAll(), BACKLOG_MS);
   },
 });

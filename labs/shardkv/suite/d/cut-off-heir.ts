@@ -37,8 +37,8 @@ export const cutOffHeir = defineTest<Cluster>({
       await cluster.sleep(QUIET_MS / 2);
       cluster.crash(leader);
       cluster.network.heal();
-      const look = readAndAppend(cluster, keys);
-      await cluster.run(cluster.client(0), 'looks and appends without that leader', look, DEGRADED_MS);
+      const read = readAndAppend(cluster, keys);
+      await cluster.run(cluster.client(0), 'looks and appends without that leader', read, DEGRADED_MS);
       cluster.restart(leader);
     }
     await cluster.run(cluster.client(0), 'a last look', readAll());

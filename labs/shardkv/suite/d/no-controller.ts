@@ -21,15 +21,15 @@ export const noController = defineTest<Cluster>({
     await cluster.join(1);
     await cluster.run(client, 'an append to each shard', appendToAll(cluster));
     await cluster.join(2);
-    const kept = new ClerkCache();
+    const clerks = new ClerkCache();
     await cluster.run(client, 'a look with a clerk', async (machine) => {
-      await Promise.all(ONE_OF_EACH.map((key) => kept.of(machine).get(key)));
+      await Promise.all(ONE_OF_EACH.map((key) => clerks.of(machine).get(key)));
     });
     cluster.crash(...cluster.controllers);
     for (const { servers } of cluster.groups) {
       cluster.crash(await cluster.waitForLeader(servers));
       await cluster.run(client, 'appends of a clerk that knows where everything is', async (machine) => {
-        await Promise.all(ONE_OF_EACH.map((key) => kept.of(machine).append(key, cluster.token())));
+        await Promise.all(ONE_OF_EACH.map((key) => clerks.of(machine).append(key, cluster.token())));
       });
       cluster.restart(...servers);
     }

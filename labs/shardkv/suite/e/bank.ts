@@ -23,13 +23,13 @@ export const bank = defineTest<Cluster, number[]>({
     cluster.allowAtLeast(LOSSY_MS);
     await cluster.join(1, 2, 3);
     await cluster.run(cluster.client(0), 'money comes in', openAccounts);
-    const begun: StartedTask[] = [];
+    const started: StartedTask[] = [];
     for (const [place, client] of cluster.clients.entries()) {
-      begun.push(await cluster.begin(client, 'transfers', bankLoad(seeds[place] ?? place, 20)));
+      started.push(await cluster.begin(client, 'transfers', bankLoad(seeds[place] ?? place, 20)));
     }
     await cluster.sleep(1.5 * LOAD_MS);
     await cluster.stop();
-    await cluster.ended(begun, 'no server ever failed', TRANSACTIONS_MS);
+    await cluster.ended(started, 'no server ever failed', TRANSACTIONS_MS);
     await cluster.run(cluster.client(0), 'an audit', audit);
   },
 });

@@ -38,10 +38,10 @@ export const clientCrashes = defineTest<
       });
       cluster.world.crashAfterEffects(mortal, effects);
       await cluster.sleep(order);
-      const look = lookAndWrite(cluster, keys);
-      await cluster.run(witness, 'a look, and a transaction of another client', look, TRANSACTIONS_MS);
+      const read = readAndWrite(cluster, keys);
+      await cluster.run(witness, 'a look, and a transaction of another client', read, TRANSACTIONS_MS);
       cluster.crash(mortal);
-      await cluster.run(witness, 'a look after it died', look, TRANSACTIONS_MS);
+      await cluster.run(witness, 'a look after it died', read, TRANSACTIONS_MS);
       cluster.restart(mortal);
       await cluster.sleep(5);
     }
@@ -49,7 +49,7 @@ export const clientCrashes = defineTest<
   },
 });
 
-function lookAndWrite(cluster: Cluster, keys: readonly string[]): Task {
+function readAndWrite(cluster: Cluster, keys: readonly string[]): Task {
   return async (machine) => {
     const clerk = machine.makeClerk();
     await Promise.all(keys.map((key) => clerk.get(key)));

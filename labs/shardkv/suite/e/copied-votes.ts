@@ -78,18 +78,19 @@ export const copiedVotes = defineTest<Cluster, readonly Cut[]>({
       ];
       const keys = pair.flat();
       await cluster.run(other, 'a look', readAll(keys));
-      const begun: StartedTask[] = [];
-      for (const each of pair) begun.push(await cluster.begin(one, 'a transaction', writeAll(cluster, each)));
+      const started: StartedTask[] = [];
+      for (const each of pair)
+        started.push(await cluster.begin(one, 'a transaction', writeAll(cluster, each)));
       await cluster.sleep(cutMs);
       const near = GROUPS.filter((group) => group !== away);
       cluster.cut(all(cluster, [away]), all(cluster, near));
-      begun.push(await cluster.begin(other, 'writes of the same keys', writeEach(cluster, keys, 150)));
+      started.push(await cluster.begin(other, 'writes of the same keys', writeEach(cluster, keys, 150)));
       await cluster.sleep(SNAPSHOT_MS);
       const restore = await restartGroup(cluster, near[round % 2] ?? away);
       await cluster.sleep(AWAY_MS);
       cluster.network.heal();
       await cluster.stop();
-      await cluster.ended(begun, 'the network had healed', TRANSACTIONS_MS);
+      await cluster.ended(started, 'the network had healed', TRANSACTIONS_MS);
       restore();
       await cluster.run(other, 'a look at what was written', readAll(keys));
     }

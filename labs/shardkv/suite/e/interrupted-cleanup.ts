@@ -29,8 +29,8 @@ export const interruptedCleanup = defineTest<Cluster>({
     await cluster.join(...GROUPS);
     const keys: string[] = [];
     for (const group of GROUPS) keys.push(keyOf(cluster.draw.pick(await shardsOf(cluster, group))));
-    const [writes, kept] = [keys.map((key) => ({ key, value: '' })), new ClerkCache()];
-    const task: Task = async (machine) => void (await kept.of(machine).transact([], writes));
+    const [writes, clerks] = [keys.map((key) => ({ key, value: '' })), new ClerkCache()];
+    const task: Task = async (machine) => void (await clerks.of(machine).transact([], writes));
     const transact = (): Promise<void> =>
       cluster.run(cluster.client(0), 'transactions', task, TRANSACTIONS_MS);
     await transact();

@@ -18,11 +18,11 @@ export const lateBegins = defineTest<Cluster>({
   network: reliable,
   settings: { groups: 1, groupSize: 1, maxLogBytes: AT_ONCE },
   async run(cluster) {
-    const [client, kept] = [cluster.client(0), new ClerkCache()];
+    const [client, clerks] = [cluster.client(0), new ClerkCache()];
     const write =
       (length: number): Task =>
       async (machine) => {
-        await kept.of(machine).transact([], [{ key: keyOf(0), value: cluster.token(length) }]);
+        await clerks.of(machine).transact([], [{ key: keyOf(0), value: cluster.token(length) }]);
       };
     const bytesAfterShortValues = async (): Promise<number> => {
       for (let i = 0; i < 2; i++) await cluster.run(client, 'transactions', write(0));

@@ -29,12 +29,12 @@ export const longWait = defineTest<Cluster>({
   settings: { groups: 2, groupSize: 1 },
   timeLimitMs: PATIENT_MS + ROUNDS * PAUSE_MS,
   async run(cluster) {
-    const [client, kept] = [cluster.client(0), new ClerkCache()];
+    const [client, clerks] = [cluster.client(0), new ClerkCache()];
     await cluster.join(1, 2);
     const keys = await keysOf(cluster, [1, 2], 0);
     const write: Task = async (machine) => {
       const writes = keys.map((key) => ({ key, value: cluster.token() }));
-      await kept.of(machine).transact([], writes);
+      await clerks.of(machine).transact([], writes);
     };
     // Let everyone find the shards first, so that the cut hits a transaction and not a search.
     await cluster.run(client, 'a transaction', write, TRANSACTIONS_MS);

@@ -18,12 +18,12 @@ export const lostReply = defineTest<Cluster>({
   network: reliable,
   settings: { groups: 2, groupSize: 1 },
   async run(cluster) {
-    const [client, kept] = [cluster.client(0), new ClerkCache()];
+    const [client, clerks] = [cluster.client(0), new ClerkCache()];
     await cluster.join(1, 2);
     const keys = await keysOf(cluster, [1, 2], 0);
     const write: Task = async (machine) => {
       const writes = keys.map((key) => ({ key, value: cluster.token() }));
-      await kept.of(machine).transact(keys, writes);
+      await clerks.of(machine).transact(keys, writes);
     };
     await cluster.run(client, 'transactions', write);
     for (const server of cluster.groups.flatMap(({ servers }) => servers))

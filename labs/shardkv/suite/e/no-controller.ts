@@ -23,18 +23,18 @@ export const noController = defineTest<Cluster>({
   settings: { groups: 2 },
   timeLimitMs: LONGEST_PAUSE_MS + PATIENT_MS,
   async run(cluster) {
-    const [client, kept] = [cluster.client(0), new ClerkCache()];
+    const [client, clerks] = [cluster.client(0), new ClerkCache()];
     await cluster.join(1, 2);
     const { shards } = await cluster.configuration();
     const [one, other] = [keyOf(shards.indexOf(1)), keyOf(shards.indexOf(2))];
     await cluster.run(client, 'a look with a clerk', async (machine) => {
-      await Promise.all(ONE_OF_EACH.map((key) => kept.of(machine).get(key)));
+      await Promise.all(ONE_OF_EACH.map((key) => clerks.of(machine).get(key)));
     });
     const transact = async (): Promise<void> => {
       const begun = await cluster.begin(client, 'transactions', async (machine) => {
         const writes = [one, other].map((key) => ({ key, value: cluster.token() }));
-        await kept.of(machine).transact([one], writes);
-        await kept.of(machine).transact([other, one], []);
+        await clerks.of(machine).transact([one], writes);
+        await clerks.of(machine).transact([other, one], []);
       });
       await cluster.ended([begun], say('transactions know their groups', {}), TRANSACTIONS_MS);
     };

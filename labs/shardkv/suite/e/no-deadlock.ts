@@ -27,14 +27,14 @@ export const noDeadlock = defineTest<Cluster>({
     for (const shard of ALL_SHARDS) await cluster.move(shard, 1 + (shard % 3));
     await cluster.run(cluster.client(0), 'money comes in', openAccounts, BACKLOG_MS);
     for (let round = 0; round < 4; round++) {
-      const begun: StartedTask[] = [];
+      const started: StartedTask[] = [];
       for (const [place, client] of cluster.clients.entries()) {
         const order = place % 2 === 0 ? ACCOUNTS : ACCOUNTS.toReversed();
         // Even-numbered rounds use overlapping ranges of accounts that start at different shards. Odd rounds use all
         // accounts.
         const wanted = round % 2 === 0 ? order.slice(place, place + order.length - CROWD + 1) : order;
         const writes = wanted.map((key) => ({ key, value: '100' }));
-        begun.push(
+        started.push(
           await cluster.begin(client, 'transactions over everything', async (machine) => {
             const clerk = machine.makeClerk();
             await clerk.transact(wanted.toReversed(), writes);
@@ -42,7 +42,7 @@ export const noDeadlock = defineTest<Cluster>({
           }),
         );
       }
-      await cluster.ended(begun, 'no server ever failed', TRANSACTIONS_MS);
+      await cluster.ended(started, 'no server ever failed', TRANSACTIONS_MS);
     }
     await cluster.run(cluster.client(0), 'an audit', audit);
   },

@@ -20,17 +20,17 @@ type Use = (clerk: ShardClerk) => Promise<unknown>;
 
 /** Runs `write` while `read` waits for the middle key's group. */
 async function writeDuringRead(cluster: Cluster, read: Use, write: Use): Promise<void> {
-  const begun: StartedTask[] = [];
+  const started: StartedTask[] = [];
   cluster.cut(all(cluster, [2]), [...all(cluster, [1]), ...cluster.clients]);
   for (const [place, use] of [read, write].entries()) {
     const task = await cluster.begin(cluster.client(place), 'an operation', async (machine) => {
       await use(machine.makeClerk());
     });
-    begun.push(task);
+    started.push(task);
     await cluster.sleep(STALL_MS);
   }
   cluster.network.heal();
-  await cluster.ended(begun, 'the network had healed', TRANSACTIONS_MS);
+  await cluster.ended(started, 'the network had healed', TRANSACTIONS_MS);
 }
 
 /** Tests that the keys that a transaction has read stay unchanged until it has read the rest. */

@@ -83,7 +83,7 @@ function keysOf({ shard }: Participant): string[] {
 
 /** Starts transactions at all moments of a transaction's span. Then separates the groups, and crashes the clerk. */
 async function abandon(cluster: Cluster, participants: readonly Participant[]): Promise<void> {
-  const [client, kept] = [cluster.client(1), new ClerkCache()];
+  const [client, clerks] = [cluster.client(1), new ClerkCache()];
   const transact = (clerk: ShardClerk, place: number): Promise<unknown> =>
     clerk.transact(
       [],
@@ -96,9 +96,9 @@ async function abandon(cluster: Cluster, participants: readonly Participant[]): 
     'two transactions',
     async (machine) => {
       // The first one has to find the leaders.
-      await transact(kept.of(machine), 0);
+      await transact(clerks.of(machine), 0);
       const fromMs = machine.now;
-      await transact(kept.of(machine), 1);
+      await transact(clerks.of(machine), 1);
       spanMs = machine.now - fromMs;
     },
     TRANSACTIONS_MS,
@@ -106,7 +106,7 @@ async function abandon(cluster: Cluster, participants: readonly Participant[]): 
   await cluster.begin(client, 'many at once', async (machine) => {
     const gapMs = spanMs / (PLACES.length - 1);
     await Promise.all(
-      PLACES.map((place) => machine.sleep(place * gapMs).then(() => transact(kept.of(machine), place))),
+      PLACES.map((place) => machine.sleep(place * gapMs).then(() => transact(clerks.of(machine), place))),
     );
   });
   // The first transaction is just over. Its clerk may have the result before every participant has the decision.

@@ -16,10 +16,10 @@ export async function forgetting(
   cluster: Cluster,
   request: (clerk: ShardClerk, number: number) => Promise<unknown>,
 ): Promise<void> {
-  const kept = new ClerkCache();
+  const clerks = new ClerkCache();
   const after = async (requests: number): Promise<number> => {
     const task: Task = async (machine) => {
-      for (let i = 0; i < requests; i++) await request(kept.of(machine), i);
+      for (let i = 0; i < requests; i++) await request(clerks.of(machine), i);
     };
     await cluster.run(cluster.client(0), `${requests} requests`, task, requests * QUIET_MS);
     await cluster.sleep(DELETION_MS);

@@ -17,7 +17,7 @@ const FAILED_MS = 150;
  */
 export async function checkIndependence(workload: Workload, most: number): Promise<void> {
   const { cluster, hasTransactions } = workload;
-  const [client, kept, operations] = [cluster.client(0), new ClerkCache(), operationsOf(workload)];
+  const [client, clerks, operations] = [cluster.client(0), new ClerkCache(), operationsOf(workload)];
   const seriesMs = (count: number): number => count * weightOf(workload) * PER_OPERATION_MS;
   await cluster.join(1, 2, AWAY);
   const { shards } = await cluster.configuration();
@@ -25,7 +25,7 @@ export async function checkIndependence(workload: Workload, most: number): Promi
   // The waiting transactions get their own reachable shard, because a design may lock whole shards.
   const shared = shards.lastIndexOf(1);
   await cluster.run(client, 'a look', async (machine) => {
-    await Promise.all([one, other, away, shared].map((shard) => kept.of(machine).get(keyOf(shard))));
+    await Promise.all([one, other, away, shared].map((shard) => clerks.of(machine).get(keyOf(shard))));
   });
   for (const count of [operations.length, most]) {
     const { servers } = cluster.group(AWAY);
@@ -36,12 +36,14 @@ export async function checkIndependence(workload: Workload, most: number): Promi
     const [near, far] = [unusedKeys(away, count), unusedKeys(shared, count)];
     const blocked = await cluster.begin(client, `${count} operations on group ${AWAY}`, async (machine) => {
       await Promise.all(
-        near.map(async (key, i) => operations[i % operations.length]?.(kept.of(machine), key, far[i] ?? '')),
+        near.map(async (key, i) =>
+          operations[i % operations.length]?.(clerks.of(machine), key, far[i] ?? ''),
+        ),
       );
     });
     await cluster.sleep(FAILED_MS);
     const free = await cluster.begin(client, 'operations on other groups', async (machine) => {
-      for (const operation of operations) await operation(kept.of(machine), keyOf(one), keyOf(other));
+      for (const operation of operations) await operation(clerks.of(machine), keyOf(one), keyOf(other));
     });
     const why = say('behind other operations', { group: AWAY, count });
     await cluster.ended([free], why, SETTLE_MS + seriesMs(operations.length));

@@ -4,9 +4,9 @@ import { QUIET_MS } from '../../src/numbers.ts';
 import { ClerkCache } from '../../src/tasks.ts';
 
 /** Starts appends and conditional puts on two keys of each shard. */
-function unheard(cluster: Cluster, kept: ClerkCache, shards: readonly number[]): Task {
+function unheard(cluster: Cluster, clerks: ClerkCache, shards: readonly number[]): Task {
   return async (machine) => {
-    const clerk = kept.of(machine);
+    const clerk = clerks.of(machine);
     await Promise.all(
       shards.flatMap((shard) => [
         clerk.append(keyOf(shard), cluster.token()),
@@ -21,12 +21,12 @@ function unheard(cluster: Cluster, kept: ClerkCache, shards: readonly number[]):
 export async function startWithRepliesBlocked(
   cluster: Cluster,
   servers: readonly string[],
-  kept: ClerkCache,
+  clerks: ClerkCache,
   shards: readonly number[],
 ): Promise<StartedTask> {
   const deaf = cluster.client(0);
   for (const server of servers) cluster.network.block(server, deaf);
-  const begun = await cluster.begin(deaf, 'operations that are not heard', unheard(cluster, kept, shards));
+  const begun = await cluster.begin(deaf, 'operations that are not heard', unheard(cluster, clerks, shards));
   await cluster.sleep(QUIET_MS / 2);
   return begun;
 }

@@ -31,10 +31,10 @@ export function loadTest({ keys, ...rest }: LoadTest): Test<Cluster> {
       if (rest.network !== reliable) cluster.allowAtLeast(LOSSY_MS);
       await cluster.join(1, 2, 3);
       const some = ALL_SHARDS.slice(0, keys).map((shard) => keyOf(shard));
-      const begun = await beginTransactions(cluster, seeds, { keys: some, restMs: 15 });
+      const started = await beginTransactions(cluster, seeds, { keys: some, restMs: 15 });
       await cluster.sleep(LOAD_MS);
       await cluster.stop();
-      await cluster.ended(begun, 'no server ever failed', TRANSACTIONS_MS);
+      await cluster.ended(started, 'no server ever failed', TRANSACTIONS_MS);
       await cluster.run(cluster.client(0), 'a last look', readAll(some));
     },
   });

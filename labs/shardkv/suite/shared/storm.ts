@@ -73,7 +73,7 @@ export function stormTest({
     async run(cluster, { seeds, pauses, failures }) {
       if (lost !== undefined) cluster.allowAtLeast(LOSSY_MS);
       await cluster.join(1);
-      let begun = await beginLoads(cluster, seeds);
+      let started = await beginLoads(cluster, seeds);
       for (const [stage, joined] of STAGES.entries()) {
         await change(cluster, STAGES[stage - 1] ?? joined, joined);
         const failure = failures[stage];
@@ -83,10 +83,10 @@ export function stormTest({
         cluster.crash(...cluster.clients, cluster.administrator());
         cluster.restart(...cluster.clients, cluster.administrator());
         await cluster.sleep(1);
-        begun = await beginLoads(cluster, seeds);
+        started = await beginLoads(cluster, seeds);
       }
       await cluster.stop();
-      await cluster.ended(begun, 'all groups were up', BACKLOG_MS);
+      await cluster.ended(started, 'all groups were up', BACKLOG_MS);
       if (hasQuietPeriod) await recover(cluster);
       await cluster.run(cluster.client(0), 'a last look', readAll(ONE_OF_EACH), BACKLOG_MS);
       if (isCompacted) cluster.boundLogs();

@@ -32,7 +32,7 @@ export interface Run {
   readonly load: Load;
   readonly part: PartId;
   /** A clerk that has existed since the start of the run. */
-  readonly kept: ClerkCache;
+  readonly clerks: ClerkCache;
   /** The time limit for catching up on all of the run's configurations. */
   readonly backlogMs: number;
 }
@@ -43,14 +43,14 @@ export interface Run {
  */
 export async function checkRepaired(cluster: Cluster, plan: Plan, run: Run): Promise<void> {
   const { world, rounds } = plan;
-  const { load, kept, backlogMs } = run;
+  const { load, clerks, backlogMs } = run;
   const [client] = cluster.clients;
   if (load === 'changes' || client === undefined) return checkController(cluster, plan);
   const repaired: Repaired = { ...run, cluster, client, load };
   const keys = [...ONE_OF_EACH, ...rounds.flatMap((_, round) => concurrentClerkKeys(round))];
   await cluster.run(client, 'a look at everything', readAll(keys), backlogMs);
   // The answers may have come from former owners, so the groups may still be catching up.
-  await cluster.run(client, 'a look by an old clerk', look(kept, ONE_OF_EACH), backlogMs);
+  await cluster.run(client, 'a look by an old clerk', read(clerks, ONE_OF_EACH), backlogMs);
   for (const [place, one] of plan.finales.entries())
     await playFinale(cluster, one, place, load === 'transactions');
   if (world.losesGroup && cluster.groups.length > 2) await checkWithoutOne(repaired);
@@ -73,15 +73,15 @@ function recoveryMsOf(load: Load): number {
 }
 
 /** Reads keys with an existing clerk. */
-function look(kept: ClerkCache, keys: readonly string[]): Task {
+function read(clerks: ClerkCache, keys: readonly string[]): Task {
   return async (machine) => {
-    const clerk = kept.of(machine);
+    const clerk = clerks.of(machine);
     await Promise.all(keys.map((key) => clerk.get(key)));
   };
 }
 
 /** Reads each key with its own new clerk, so that no read benefits from what another has learned. */
-const lookAnew: Task = async (machine) => {
+const readAgain: Task = async (machine) => {
   await Promise.all(ONE_OF_EACH.map((key) => machine.makeClerk().get(key)));
 };
 
@@ -102,13 +102,13 @@ async function checkController(cluster: Cluster, { world }: Plan): Promise<void>
  * Moves shards from and to a group that is down, while clients use these and other shards. Everything must finish once
  * the group is back. The named tests of part C check what has to work before that.
  */
-async function checkWithoutOne({ cluster, client, kept, load, part }: Repaired): Promise<void> {
+async function checkWithoutOne({ cluster, client, clerks, load, part }: Repaired): Promise<void> {
   const [away, back, other, ...staying] = [0, 1, 2, 3, 4] as const;
   await cluster.administer('five shards find their places', (one) =>
     Promise.all([one.move(back, 3), ...[away, other, ...staying].map((shard) => one.move(shard, 1))]),
   );
   const keys = [away, back, other, ...staying].map((shard) => keyOf(shard));
-  await cluster.run(client, 'a look at them', look(kept, keys), BACKLOG_MS);
+  await cluster.run(client, 'a look at them', read(clerks, keys), BACKLOG_MS);
   // The answer may have come from the former owner.
   await cluster.sleep(DELETION_MS / 2);
   await checkRest(cluster);
@@ -131,7 +131,7 @@ async function checkWithoutOne({ cluster, client, kept, load, part }: Repaired):
   if (demands(part, 'stays quiet while a group is down')) await checkRest(cluster);
   else await restingCalls(cluster);
   const waiting = await cluster.begin(client, 'operations that wait for group 3', async (machine) => {
-    const clerk = kept.of(machine);
+    const clerk = clerks.of(machine);
     const [one, two, three, four] = [keyOf(away), keyOf(back), keyOf(other), keyOf(staying[0])];
     const write = { key: three, value: cluster.token() };
     await Promise.all([
@@ -149,7 +149,7 @@ async function checkWithoutOne({ cluster, client, kept, load, part }: Repaired):
   const others = cluster.servers.filter((server) => !down.includes(server));
   const pending = [watching, waiting];
   const beside: Task = async (machine) => {
-    const clerk = kept.of(machine);
+    const clerk = clerks.of(machine);
     await Promise.all([keyOf(other), ...stayingKeys].map((key) => clerk.append(key, cluster.token())));
     await clerk.get(keyOf(other));
   };
@@ -173,18 +173,18 @@ const WATCHED_MS = 500;
  * Checks that once a clerk has found a shard, it can do without the controller and the server that last answered it.
  */
 async function checkWithoutController(
-  { cluster, client, kept, load, part }: Repaired,
+  { cluster, client, clerks, load, part }: Repaired,
   world: Plan['world'],
 ): Promise<void> {
   const keys = [keyOf(0), keyOf(6)];
-  await cluster.run(client, 'a look', look(kept, keys), BACKLOG_MS);
+  await cluster.run(client, 'a look', read(clerks, keys), BACKLOG_MS);
   cluster.crash(...cluster.controllers);
   isolate(cluster, world.isSilent);
   const working = await cluster.begin(
     client,
     'work of the same clerk without a controller',
     async (machine) => {
-      const clerk = kept.of(machine);
+      const clerk = clerks.of(machine);
       await Promise.all(keys.map((key) => clerk.append(key, cluster.token())));
       if (load === 'transactions')
         await clerk.transact(
@@ -221,10 +221,10 @@ const FIRST = 12;
 const FURTHER = { operations: 42, transactions: 24 };
 
 /** Checks that the state doesn't grow with finished requests, whatever their outcome, or with configurations. */
-async function checkForgotten({ cluster, client, kept, load, part }: Repaired): Promise<void> {
+async function checkForgotten({ cluster, client, clerks, load, part }: Repaired): Promise<void> {
   const after = async (requests: number): Promise<number> => {
     const task: Task = async (machine) => {
-      const [clerk, one] = [kept.of(machine), machine.makeAdministrator()];
+      const [clerk, one] = [clerks.of(machine), machine.makeAdministrator()];
       for (let i = 0; i < requests; i++) {
         await (load === 'transactions' ? anyTransaction(cluster, clerk, i) : anyRequest(cluster, clerk, i));
         if (i % 6 === 2) await one.move(0, i % 12 === 2 ? 2 : 1);
@@ -262,7 +262,7 @@ const LARGE = 3000;
 
 /** Makes all groups but one leave, and then cuts the power everywhere. The last group may leave for a while too. */
 async function checkLastGroup(
-  { cluster, client, kept, part }: Repaired,
+  { cluster, client, clerks, part }: Repaired,
   world: Plan['world'],
 ): Promise<void> {
   const [last = 1, ...others] = cluster.groups.map(({ id }) => id);
@@ -272,7 +272,7 @@ async function checkLastGroup(
   isolate(cluster, !world.isSilent);
   const leave: Task = async (machine) => void (await machine.makeAdministrator().leave(others));
   await cluster.run(cluster.administrator(), `groups ${others.join(', ')} leave`, leave, DEGRADED_MS);
-  const looking = await cluster.begin(client, 'looks at the last group', lookAnew);
+  const looking = await cluster.begin(client, 'looks at the last group', readAgain);
   if (demands(part, 'avoids isolated servers'))
     await cluster.ended([looking], say('one server isolated', {}), DEGRADED_MS);
   else await endsWithin(cluster, [looking], DEGRADED_MS);
@@ -292,7 +292,7 @@ async function checkLastGroup(
   await cluster.run(
     client,
     'a look by a clerk that knows the groups which are gone',
-    look(kept, ONE_OF_EACH),
+    read(clerks, ONE_OF_EACH),
   );
   cluster.crash(...cluster.servers);
   cluster.restart(...cluster.servers);

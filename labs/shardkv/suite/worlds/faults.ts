@@ -76,20 +76,20 @@ async function strike(
 ): Promise<readonly StartedTask[]> {
   const { kind, overlap, diskMs } = round;
   const { world, network } = cluster;
-  const begun: StartedTask[] = [];
+  const started: StartedTask[] = [];
   const leader = cluster.leader(servers) ?? servers[0] ?? '';
   const struck = kind === 'blackout' ? cluster.servers : servers;
   for (const server of struck) world.useDisk(server, disk({ writeMs: [diskMs / 2, diskMs] }));
   if (round.isEager || kind === 'leaders in turn')
     for (const server of servers) world.bendClock(server, { rate: server === leader ? FAST : SLOW });
-  if (round.moment === 'answer' && load !== 'changes') begun.push(await answer(cluster, place, load));
-  const isAnswered = begun.some((write) => cluster.isOver(write));
+  if (round.moment === 'answer' && load !== 'changes') started.push(await answer(cluster, place, load));
+  const isAnswered = started.some((write) => cluster.isOver(write));
   if (isAnswered || (await world.overlap(servers, { count: overlap, withinMs: MOMENT_MS })) !== undefined)
     cluster.reached(OVERLAP);
-  begun.push(...(await inflict(cluster, servers, leader, round, place)));
+  started.push(...(await inflict(cluster, servers, leader, round, place)));
   network.heal();
   if (kind === 'blackout' || round.heals) cluster.restart(...struck);
-  return begun;
+  return started;
 }
 
 /** Injects the fault and waits until it should be healed. */
@@ -156,7 +156,7 @@ const POLL_MS = 60;
 /** Keeps querying the latest configuration. */
 const watchConfigurations: Task = async (machine) => {
   const one = machine.makeAdministrator();
-  for (let looks = 0; looks < 8; looks++) {
+  for (let reads = 0; reads < 8; reads++) {
     await one.query();
     await machine.sleep(POLL_MS);
   }
@@ -180,11 +180,11 @@ async function depose(
   for (const machine of administrators) cluster.cut([machine], [leader]);
   await cluster.sleep(SUCCESSION_MS);
   const keys = concurrentClerkKeys(place);
-  const begun: StartedTask[] = [];
-  if (writer !== undefined) begun.push(await cluster.begin(writer, 'writes', appendToAll(cluster, keys)));
+  const started: StartedTask[] = [];
+  if (writer !== undefined) started.push(await cluster.begin(writer, 'writes', appendToAll(cluster, keys)));
   await cluster.sleep(WRITTEN_MS);
-  const look = cluster.controllers.includes(leader) ? watchConfigurations : readAll(keys);
-  begun.push(await cluster.begin(reader, 'reads', look));
+  const read = cluster.controllers.includes(leader) ? watchConfigurations : readAll(keys);
+  started.push(await cluster.begin(reader, 'reads', read));
   await cluster.sleep(WRITTEN_MS);
-  return begun;
+  return started;
 }

@@ -90,13 +90,13 @@ class Parking {
     if (lagging !== undefined) await this.#all(0, stories, 'glance');
     const parked = await this.#park(
       round,
-      stories.flatMap((story) => story.parked),
+      stories.flatMap((sequence) => sequence.parked),
     );
     await moveSubject(cluster, round);
     if (round.servers === 'lose their leader') await depose(cluster, servers);
     else if (round.servers !== 'stay') await this.#restore(servers, lagging);
     // Some probes come from the parked operations' own clerk, which has no right to their locks.
-    const probes = stories.flatMap((story) => story.probes);
+    const probes = stories.flatMap((sequence) => sequence.probes);
     const own = probes.filter(() => round.client === 'stays' && draw.chance(0.3));
     const probing = [
       this.#begin(0, own),
@@ -126,7 +126,7 @@ class Parking {
       spanMs = cluster.world.now - from;
     }
     if (fate === 'gets no replies') for (const server of all(cluster, GROUPS)) network.block(server, client);
-    const begun = await this.#begin(0, operations, spanMs);
+    const started = await this.#begin(0, operations, spanMs);
     await cluster.sleep(spanMs);
     cluster.cut(all(cluster, [FAR]), [
       ...all(cluster, [NEARBY, HOME]),
@@ -136,7 +136,7 @@ class Parking {
     cluster.restart(client);
     await cluster.sleep(spanMs);
     network.use(links());
-    return begun;
+    return started;
   }
 
   /** Gives a group a leader that has restored a snapshot, either from its disk or after `lagging` behind. */
@@ -172,7 +172,7 @@ class Parking {
     stories: readonly OperationSequence[],
     part: 'setUp' | 'glance' | 'check',
   ): Promise<void> {
-    const operations = stories.flatMap((story) => story[part] ?? []);
+    const operations = stories.flatMap((sequence) => sequence[part] ?? []);
     return this.#finish(this.#begin(client, operations));
   }
 

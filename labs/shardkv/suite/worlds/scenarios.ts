@@ -39,8 +39,8 @@ async function attempt(cluster: Cluster, machine: NodeId, what: string, task: Ta
 }
 
 /** Waits a limited time for tasks to finish, because a crashed machine may stay down until the schedule ends. */
-async function settled(cluster: Cluster, begun: readonly StartedTask[]): Promise<void> {
-  const isOver = (): boolean => begun.every((task) => cluster.isOver(task));
+async function settled(cluster: Cluster, started: readonly StartedTask[]): Promise<void> {
+  const isOver = (): boolean => started.every((task) => cluster.isOver(task));
   for (let waitedMs = 0; waitedMs < SETTLE_MS && !isOver(); waitedMs += POLL_MS) await cluster.sleep(POLL_MS);
 }
 
@@ -65,7 +65,7 @@ async function explored(cluster: Cluster, plan: ScenarioPlan, body: () => Promis
   await cluster.sleep(ELECTION_MS);
   await cluster.run(cluster.administrator(1), 'groups join at the latest now', arrange(cluster));
   await recover(cluster, { keys: KEYS });
-  await cluster.run(cluster.client(1), 'a last look', lookAndAppend(cluster), DEGRADED_MS);
+  await cluster.run(cluster.client(1), 'a last look', readAndAppend(cluster), DEGRADED_MS);
 }
 
 function appends(cluster: Cluster): Task {
@@ -75,7 +75,7 @@ function appends(cluster: Cluster): Task {
   };
 }
 
-function lookAndAppend(cluster: Cluster): Task {
+function readAndAppend(cluster: Cluster): Task {
   return async (machine) => {
     const clerk = machine.makeClerk();
     await Promise.all(KEYS.map((key) => clerk.get(key)));
@@ -91,7 +91,7 @@ async function handOver(cluster: Cluster): Promise<void> {
     const { number, shards } = await one.query();
     if (number > 0) await one.move(MOVING, 3 - (shards[MOVING] ?? 1));
   });
-  await attempt(cluster, cluster.client(0), 'looks and appends', lookAndAppend(cluster));
+  await attempt(cluster, cluster.client(0), 'looks and appends', readAndAppend(cluster));
 }
 
 const machines = { groups: 2, clients: 2, administrators: 2 };

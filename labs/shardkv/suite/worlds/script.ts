@@ -29,18 +29,18 @@ async function beginChanges(
   const isReal = cluster.groups.length > 0;
   const groups = isReal ? cluster.groups.map(({ id }) => id) : ON_PAPER;
   const restMs = isReal ? pausesOf(world).changesMs : PAPER_MS * administrators.length;
-  const begun: StartedTask[] = [];
+  const started: StartedTask[] = [];
   for (const [i, administrator] of administrators.entries()) {
-    const charge: ManagedGroups = {
+    const managed: ManagedGroups = {
       groups: groups.filter((_, place) => place % administrators.length === i),
       serversOf: (ids) => (isReal ? cluster.serversOf(ids) : placeholderGroups(...ids)),
       isLasting: isReal && i === 0 && world.isLasting,
       onLatest,
     };
-    const task = drawnChanges(charge, seeds[i] ?? i, restMs);
-    begun.push(await cluster.begin(administrator, 'changes', task));
+    const task = drawnChanges(managed, seeds[i] ?? i, restMs);
+    started.push(await cluster.begin(administrator, 'changes', task));
   }
-  return begun;
+  return started;
 }
 
 /** Keys that a plain object or a truthiness check mishandles. */
@@ -101,20 +101,20 @@ async function playFaults(
   cluster: Cluster,
   plan: Plan,
   load: Load,
-): Promise<Pick<Run, 'kept' | 'backlogMs'>> {
+): Promise<Pick<Run, 'clerks' | 'backlogMs'>> {
   const { world, rounds } = plan;
-  const kept = new ClerkCache();
+  const clerks = new ClerkCache();
   let configurations = 0;
   const changing = await beginChanges(
     cluster,
     plan,
     (number) => (configurations = Math.max(configurations, number)),
   );
-  const begun = [...changing, ...(await beginLoad(cluster, plan, load))];
+  const started = [...changing, ...(await beginLoad(cluster, plan, load))];
   if (load !== 'changes')
-    begun.push(
+    started.push(
       await cluster.begin(cluster.client(0), 'an early look', async (machine) => {
-        await kept.of(machine).get(keyOf(0));
+        await clerks.of(machine).get(keyOf(0));
       }),
     );
   for (const [place, round] of rounds.entries()) {
@@ -122,8 +122,8 @@ async function playFaults(
     // Don't combine a crowd with a deposed leader. A clerk that can reach only one server retries constantly, and
     // many such clerks would swamp the run.
     const isCrowded = round.isCrowded && round.kind !== 'deposed leader' && load !== 'changes';
-    if (isCrowded) begun.push(await beginCrowd(cluster, round, place, load));
-    begun.push(...(await injectFault(cluster, round, place, load)));
+    if (isCrowded) started.push(await beginCrowd(cluster, round, place, load));
+    started.push(...(await injectFault(cluster, round, place, load)));
     if (!round.heals) continue;
     repair(cluster);
     cluster.network.use(networkOf(world));
@@ -133,7 +133,7 @@ async function playFaults(
   await cluster.stop();
   // A group that has waited for another one since the start may have missed every configuration.
   const backlogMs = BACKLOG_MS + (load === 'changes' ? 0 : configurations * PER_CONFIGURATION_MS);
-  await cluster.ended(begun, 'all faults had been healed', backlogMs);
+  await cluster.ended(started, 'all faults had been healed', backlogMs);
   await recover(cluster, { keys: allKeysOf(plan), withinMs: backlogMs });
-  return { kept, backlogMs };
+  return { clerks, backlogMs };
 }

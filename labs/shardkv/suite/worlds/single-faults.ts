@@ -144,7 +144,7 @@ async function transactions(cluster: Cluster): Promise<void> {
   const client = cluster.client(0);
   const clerk = new ClerkCache();
   let versions = keys.map(() => 0);
-  const look = (): Promise<void> =>
+  const read = (): Promise<void> =>
     cluster.run(
       client,
       'a look',
@@ -176,13 +176,13 @@ async function transactions(cluster: Cluster): Promise<void> {
         );
       },
       isDone: () => tasks.every((task) => cluster.hasEnded(task)),
-      check: () => cluster.ended(tasks, WHY, TRANSACTIONS_MS).then(look),
+      check: () => cluster.ended(tasks, WHY, TRANSACTIONS_MS).then(read),
     };
   };
   const stale = cluster.draw.integer(0, keys.length - 1);
   await aim(cluster, 20, POLL_MS, () => episode(-1));
   await aim(cluster, 4, POLL_MS, () => episode(stale));
-  await abandonAfterMoves(cluster, keys, look);
+  await abandonAfterMoves(cluster, keys, read);
   await recover(cluster, { keys });
 }
 
@@ -190,7 +190,7 @@ async function transactions(cluster: Cluster): Promise<void> {
 async function abandonAfterMoves(
   cluster: Cluster,
   keys: readonly string[],
-  look: () => Promise<void>,
+  read: () => Promise<void>,
 ): Promise<void> {
   const client = cluster.client(1);
   let swaps = 0;
@@ -205,7 +205,7 @@ async function abandonAfterMoves(
     await cluster.run(client, 'a transaction', write, TRANSACTIONS_MS);
     swaps++;
     for (const [i, key] of keys.entries()) await cluster.move(shardOf(key), 1 + ((i + swaps) % 2));
-    await look();
+    await read();
     const tasks: StartedTask[] = [];
     return {
       roleOf: (node) => (node === client ? 'client' : node.charAt(0)),
@@ -215,7 +215,7 @@ async function abandonAfterMoves(
         cluster
           .ended(tasks, WHY, TRANSACTIONS_MS)
           .then(() => cluster.sleep(ELECTION_MS / 2))
-          .then(look),
+          .then(read),
     };
   };
   await aimFaults(cluster.world, {

@@ -6,17 +6,17 @@ import type { Change } from './contents.ts';
 import type { Storage } from './storage.ts';
 
 /** The disk of one scope. */
-export function makeDisk(storage: Storage, scope: string, life: BootLifetime): Disk {
+export function makeDisk(storage: Storage, scope: string, lifetime: BootLifetime): Disk {
   return {
     write: (batch) => {
-      if (!life.isAlive) return never();
+      if (!lifetime.isAlive) return never();
       const changes = toChanges(batch);
-      return handled(whileAlive(life, storage.write({ scope, changes })));
+      return handled(whileAlive(lifetime, storage.write({ scope, changes })));
     },
     read: <T>(name: string) =>
-      handled(respond(life, readOne(storage, scope, String(name)))) as Promise<T | undefined>,
+      handled(respond(lifetime, readOne(storage, scope, String(name)))) as Promise<T | undefined>,
     entries: <T>(prefix = '') =>
-      handled(respond(life, readAll(storage, scope, String(prefix)))) as Promise<[string, T][]>,
+      handled(respond(lifetime, readAll(storage, scope, String(prefix)))) as Promise<[string, T][]>,
     get usedBytes() {
       return storage.contents.bytesOf(scope);
     },
@@ -47,12 +47,12 @@ function readAll(storage: Storage, scope: string, prefix: string): Promise<[stri
 }
 
 /** Settles in a separate event, so that a node can't depend on reads from memory being instant. */
-function respond(life: BootLifetime, answer: Promise<unknown>): Promise<unknown> {
+function respond(lifetime: BootLifetime, answer: Promise<unknown>): Promise<unknown> {
   return new Promise((resolve, reject) => {
-    if (!life.isAlive) return;
+    if (!lifetime.isAlive) return;
     const later = (settle: () => void): void => {
       setImmediate(() => {
-        if (life.isAlive) settle();
+        if (lifetime.isAlive) settle();
       });
     };
     answer.then(
@@ -62,14 +62,14 @@ function respond(life: BootLifetime, answer: Promise<unknown>): Promise<unknown>
   });
 }
 
-function whileAlive(life: BootLifetime, promise: Promise<void>): Promise<void> {
+function whileAlive(lifetime: BootLifetime, promise: Promise<void>): Promise<void> {
   return new Promise((resolve, reject) => {
     promise.then(
       () => {
-        if (life.isAlive) resolve();
+        if (lifetime.isAlive) resolve();
       },
       (error: Error) => {
-        if (life.isAlive) reject(error);
+        if (lifetime.isAlive) reject(error);
       },
     );
   });

@@ -10,7 +10,7 @@ export interface SupervisorOptions<Message> {
   received(id: string, message: Message): void;
   started?(id: string, pid: number): void;
   /** Called when a process exits on its own. Return true to restart it. */
-  ended(id: string, ending: ProcessExit): boolean;
+  ended(id: string, exit: ProcessExit): boolean;
 }
 
 /** Starts processes, and restarts them when they exit. */
@@ -43,9 +43,9 @@ export class Supervisor<Settings extends object, Message> {
     });
     this.#running.set(id, child);
     started?.(id, child.pid);
-    void child.ended.then((ending) => {
+    void child.ended.then((exit) => {
       this.#running.delete(id);
-      if (!this.#isOver && ended(id, ending)) setTimeout(() => this.start(id, settings), restartAfterMs);
+      if (!this.#isOver && ended(id, exit)) setTimeout(() => this.start(id, settings), restartAfterMs);
     });
   }
 

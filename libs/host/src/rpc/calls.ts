@@ -19,7 +19,7 @@ import type { PeerLink } from './peer-link.ts';
 
 /** The components of a node that are needed to make a call. */
 export interface CallParts {
-  readonly life: BootLifetime;
+  readonly lifetime: BootLifetime;
   readonly clock: Clock;
   readonly limits: HostLimits;
   readonly network: Network;
@@ -44,7 +44,7 @@ export function startCall(
   args: unknown,
   options: CallOptions = {},
 ): Promise<unknown> {
-  if (!parts.life.isAlive) return never();
+  if (!parts.lifetime.isAlive) return never();
   try {
     const link = parts.network.link(target.peer);
     if (link === undefined) throw refusal(target, `there is no node "${target.peer}"`);
@@ -119,7 +119,7 @@ class Call {
       const fail = (error: RpcError): void => {
         cleanUp();
         reportIfPermanent(this.#parts, this.#target, error);
-        if (this.#parts.life.isAlive) reject(error);
+        if (this.#parts.lifetime.isAlive) reject(error);
       };
       const cancel = (): void =>
         fail(new RpcError('cancelled', `${method} to ${peer}: the caller cancelled the call`));
@@ -129,7 +129,7 @@ class Call {
           const end = this.#read(outcome);
           if (end.error !== undefined) return fail(end.error);
           cleanUp();
-          if (this.#parts.life.isAlive) resolve(end.value);
+          if (this.#parts.lifetime.isAlive) resolve(end.value);
         },
       });
       const deadline = this.#parts.clock.after(timeoutMs, () =>

@@ -18,7 +18,7 @@ export class Network {
     parts: LinkParts,
     { peers, callers = [] }: Pick<HostOptions, 'peers' | 'callers'>,
     services: Services,
-    life: BootLifetime,
+    lifetime: BootLifetime,
   ) {
     this.#parts = parts;
     for (const [id, address] of Object.entries(peers)) {
@@ -27,9 +27,9 @@ export class Network {
     this.#acceptor = new Acceptor(parts, {
       callers: new Set([parts.self, ...this.#links.keys(), ...callers]),
       handle: (from, request, answer) => {
-        if (!life.isAlive) return;
+        if (!lifetime.isAlive) return;
         services.handle(from, request, (outcome) => {
-          if (life.isAlive) answer(outcome);
+          if (lifetime.isAlive) answer(outcome);
         });
       },
       greeted: (id) => this.#links.get(id)?.noteAlive(),

@@ -198,7 +198,7 @@ async function runAll(lab: Lab, request: RunRequest, channel: ResultChannel): Pr
           ? {}
           : {
               onNodeEvent: (node, atMs) => stop.nodeEvent(node, atMs),
-              onNodeLook: () => stop.nodeLook(),
+              onInspect: () => stop.beginInspect(),
             }),
       };
       const result = await (asked.measuresHeadroom === true
@@ -231,8 +231,8 @@ function repeatSender(
 ): NonNullable<RunOptions['onRepeat']> {
   const beganMs = channel.cpuMs();
   return (what, { subject, isAdvice }) => {
-    const told = { message: cut(String(what)), phrase: cutPhrase(what), subject: cut(subject) };
-    channel.send({ kind: 'repeat', test, seed, ...told, isAdvice, runCpuMs: channel.cpuMs() - beganMs });
+    const sentence = { message: cut(String(what)), phrase: cutPhrase(what), subject: cut(subject) };
+    channel.send({ kind: 'repeat', test, seed, ...sentence, isAdvice, runCpuMs: channel.cpuMs() - beganMs });
   };
 }
 

@@ -29,7 +29,7 @@ const AWAIT_STEPS = 50;
 const CATCH_STEPS = 500;
 const POLL_STEPS = 20;
 
-/** The number of steps between two looks at the budget. */
+/** The number of steps between two checks of the budget. */
 const BATCH = 256;
 /** We look for the code to blame in the last part of the budget. */
 const SAMPLED = { steps: 0.001, work: 0.02, cpuMs: 0.2 } as const;
@@ -108,10 +108,10 @@ export class StepCounter {
   }
 
   /**
-   * Call this before the lab looks at a node. Only recorded runs call `inspect()`, so a look gets its own budget, and
+   * Call this before the lab inspects a node. Only recorded runs call `inspect()`, so each gets its own budget, and
    * doesn't count towards the run's.
    */
-  beginLook(): void {
+  beginInspect(): void {
     this.#reset(true);
   }
 

@@ -32,7 +32,7 @@ export interface Watch {
 }
 
 /** The options with which a run reports to the watchdog. */
-type Hooks = Required<Pick<RunOptions, 'guard' | 'afterEvent'>> & Pick<RunOptions, 'onNodeLook'>;
+type Hooks = Required<Pick<RunOptions, 'guard' | 'afterEvent'>> & Pick<RunOptions, 'onInspect'>;
 
 /**
  * Watches for code that never yields. In an ordinary run, it only notes that an event was slow enough to have
@@ -79,7 +79,7 @@ export class Watchdog {
       this.counter.beginEvent();
       return nowMs() < this.#untilMs;
     };
-    return { guard, afterEvent, onNodeLook: () => this.counter.beginLook() };
+    return { guard, afterEvent, onInspect: () => this.counter.beginInspect() };
   }
 
   #guard(watch: Watch, slice: () => boolean, position: () => RunPosition): void {

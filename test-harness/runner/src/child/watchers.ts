@@ -74,7 +74,7 @@ export class DebuggerStop {
   }
 
   /** Don't stop while the harness inspects the node after an event. */
-  nodeLook(): void {
+  beginInspect(): void {
     this.#isDue = false;
   }
 

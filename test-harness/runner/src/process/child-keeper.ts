@@ -36,7 +36,7 @@ export function shareChildren(): () => void {
 export class ChildKeeper {
   readonly #maxQuestions: number;
   readonly #waiting: WaitingChildren | undefined;
-  #kept: IdleChild | undefined;
+  #idle: IdleChild | undefined;
   #questions = 0;
   #isAsking = false;
 
@@ -51,7 +51,7 @@ export class ChildKeeper {
 
   /** True if the next request will be the child's first. */
   get isNew(): boolean {
-    return this.#kept === undefined || this.#kept.questions === 0;
+    return this.#idle === undefined || this.#idle.questions === 0;
   }
 
   /**
@@ -59,20 +59,20 @@ export class ChildKeeper {
    */
   async ask(options: ChildOptions, question: LazyChildRequest): Promise<ChildExit> {
     if (question.signal?.aborted === true) return { ...DONE, exitCode: null, killed: 'aborted' };
-    const kept = await this.#ready(options);
-    kept.questions++;
+    const idle = await this.#ready(options);
+    idle.questions++;
     this.#questions++;
     this.#isAsking = true;
     let end: ChildExit | undefined;
     try {
-      end = await kept.child.ask({ ...question, input: question.input() });
+      end = await idle.child.ask({ ...question, input: question.input() });
     } catch (error) {
       await this.close();
       throw error;
     } finally {
       this.#isAsking = false;
     }
-    if (end !== undefined) this.#kept = undefined;
+    if (end !== undefined) this.#idle = undefined;
     else if (this.#questions >= this.#maxQuestions) await this.close();
     return end ?? DONE;
   }
@@ -84,19 +84,19 @@ export class ChildKeeper {
 
   async #ready(options: ChildOptions): Promise<IdleChild> {
     const key = JSON.stringify([options, sandboxLayers()]);
-    if (this.#kept?.options !== key) await this.close();
-    this.#kept ??= this.#waiting?.take(key);
-    return (this.#kept ??= { child: await Child.start(options), options: key, questions: 0 });
+    if (this.#idle?.options !== key) await this.close();
+    this.#idle ??= this.#waiting?.take(key);
+    return (this.#idle ??= { child: await Child.start(options), options: key, questions: 0 });
   }
 
   /** Returns the child to the pool, or kills it. */
   async close(): Promise<void> {
-    const kept = this.#kept;
-    this.#kept = undefined;
+    const idle = this.#idle;
+    this.#idle = undefined;
     this.#questions = 0;
-    if (kept === undefined) return;
-    if (this.#waiting === undefined || this.#isAsking) await kept.child.stop();
-    else await this.#waiting.add(kept);
+    if (idle === undefined) return;
+    if (this.#waiting === undefined || this.#isAsking) await idle.child.stop();
+    else await this.#waiting.add(idle);
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -82,7 +82,7 @@ export class Child {
   /** Receives the lines of the current answer. */
   #onLine: (line: string) => void = () => undefined;
 
-  private constructor(process: ChildProcess, options: ChildOptions, walls: readonly SandboxLayer[]) {
+  private constructor(process: ChildProcess, options: ChildOptions, layers: readonly SandboxLayer[]) {
     this.#process = process;
     const errorText = collectErrors(process, options.isDebugged === true);
     readLines(process.stdio[3] as Readable, options.maxLineBytes, {
@@ -92,13 +92,13 @@ export class Child {
       },
       tooLong: () => this.#kill('flood'),
     });
-    this.#ended = this.#untilEnded(errorText, walls);
+    this.#ended = this.#untilEnded(errorText, layers);
   }
 
   /** Starts a child in the sandbox that this machine supports. Rejects if the process can't be started. */
   static async start(options: ChildOptions): Promise<Child> {
-    const walls = sandboxLayers().filter((wall) => options.isDebugged !== true || wall === 'limits');
-    return new Child(await start(options, walls), options, walls);
+    const layers = sandboxLayers().filter((layer) => options.isDebugged !== true || layer === 'limits');
+    return new Child(await start(options, layers), options, layers);
   }
 
   /**
@@ -112,7 +112,7 @@ export class Child {
     const usage = (): ReturnType<typeof usageOfGroup> => usageOfGroup(this.#process.pid);
     const limit = (ms: number | undefined, reason: KillReason): TimeLimit | undefined =>
       ms === undefined ? undefined : new TimeLimit(ms, usage, () => this.#kill(reason));
-    const wall = limit(wallMs, 'wall-time');
+    const timeLimit = limit(wallMs, 'wall-time');
     const silence = limit(silenceMs, 'silence');
     const answered = new Promise<undefined>((resolve, reject) => {
       this.#onLine = (line) => {
@@ -132,7 +132,7 @@ export class Child {
       return await Promise.race([this.#ended, answered]);
     } finally {
       signal?.removeEventListener('abort', abort);
-      wall?.cancel();
+      timeLimit?.cancel();
       silence?.cancel();
     }
   }
@@ -175,9 +175,9 @@ export class Child {
     killGroup(this.#process);
   }
 
-  async #untilEnded(errorText: () => string, walls: readonly SandboxLayer[]): Promise<ChildExit> {
+  async #untilEnded(errorText: () => string, layers: readonly SandboxLayer[]): Promise<ChildExit> {
     try {
-      const [exitCode, signal] = readStatus(await ended(this.#process), walls);
+      const [exitCode, signal] = readStatus(await ended(this.#process), layers);
       const killed = this.#killed;
       if (!this.#hasOutput && killed === undefined) recheckSandbox();
       return { exitCode, signal, errorText: errorText(), ...(killed === undefined ? {} : { killed }) };
@@ -206,12 +206,12 @@ export async function runChild(
 /** A busy machine may briefly run out of processes or memory, so retry. */
 const START_DELAYS_MS = [0, 200, 1000, 5000];
 
-async function start(options: ChildOptions, walls: readonly SandboxLayer[]): Promise<ChildProcess> {
+async function start(options: ChildOptions, layers: readonly SandboxLayer[]): Promise<ChildProcess> {
   let failure: unknown;
   for (const delayMs of START_DELAYS_MS) {
     if (delayMs > 0) await sleep(delayMs);
     try {
-      return await tryStart(options, walls);
+      return await tryStart(options, layers);
     } catch (error) {
       failure = error;
     }
@@ -219,7 +219,7 @@ async function start(options: ChildOptions, walls: readonly SandboxLayer[]): Pro
   throw failure;
 }
 
-async function tryStart(options: ChildOptions, walls: readonly SandboxLayer[]): Promise<ChildProcess> {
+async function tryStart(options: ChildOptions, layers: readonly SandboxLayer[]): Promise<ChildProcess> {
   const { script, args: given = [], nodeFlags, reads = [], env = {}, dataMb, stackMb, cpuSeconds } = options;
   const needs = {
     script,
@@ -229,7 +229,7 @@ async function tryStart(options: ChildOptions, walls: readonly SandboxLayer[]): 
     ...(stackMb === undefined ? {} : { stackMb }),
     ...(cpuSeconds === undefined ? {} : { cpuSeconds }),
   };
-  const { command, args } = sandboxed([process.execPath, ...nodeFlags, script, ...given], needs, walls);
+  const { command, args } = sandboxed([process.execPath, ...nodeFlags, script, ...given], needs, layers);
   const child = spawn(command, args, {
     stdio: ['pipe', 'ignore', 'pipe', 'pipe'],
     ...system.spawnOptions,
@@ -262,8 +262,8 @@ function ended(child: ChildProcess): Promise<Status> {
 }
 
 /** bwrap reports a signal as exit status 128 + n, like a shell. This converts that back to the signal. */
-function readStatus([exitCode, signal]: Status, walls: readonly SandboxLayer[]): Status {
-  if (!walls.includes('bubblewrap') || exitCode === null || exitCode <= 128) return [exitCode, signal];
+function readStatus([exitCode, signal]: Status, layers: readonly SandboxLayer[]): Status {
+  if (!layers.includes('bubblewrap') || exitCode === null || exitCode <= 128) return [exitCode, signal];
   const name = Object.entries(constants.signals).find(([, number]) => number === exitCode - 128)?.[0];
   return name === undefined ? [exitCode, signal] : [null, name];
 }

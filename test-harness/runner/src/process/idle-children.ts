@@ -29,27 +29,27 @@ export class WaitingChildren {
 
   /** Takes an idle child that was started with these options. One that has died would fail the next request. */
   take(options: string): IdleChild | undefined {
-    const kept = this.#waiting.keys().find((one) => one.options === options && one.child.isRunning);
-    if (kept !== undefined) this.#remove(kept);
-    return kept;
+    const idle = this.#waiting.keys().find((one) => one.options === options && one.child.isRunning);
+    if (idle !== undefined) this.#remove(idle);
+    return idle;
   }
 
   /** Adds an idle child to the pool, or kills it if it's used up. Idle children don't keep this process alive. */
-  async add(kept: IdleChild): Promise<void> {
-    if (kept.questions >= this.#maxQuestions) return void (await kept.child.stop());
-    kept.child.rest();
-    this.#waiting.set(kept, setTimeout(() => void this.#end(kept), LONGEST_WAIT_MS).unref());
+  async add(idle: IdleChild): Promise<void> {
+    if (idle.questions >= this.#maxQuestions) return void (await idle.child.stop());
+    idle.child.rest();
+    this.#waiting.set(idle, setTimeout(() => void this.#end(idle), LONGEST_WAIT_MS).unref());
     const [longest] = this.#waiting.keys();
     if (longest !== undefined && this.#waiting.size > this.#maxWaiting) await this.#end(longest);
   }
 
-  async #end(kept: IdleChild): Promise<void> {
-    this.#remove(kept);
-    await kept.child.stop();
+  async #end(idle: IdleChild): Promise<void> {
+    this.#remove(idle);
+    await idle.child.stop();
   }
 
-  #remove(kept: IdleChild): void {
-    clearTimeout(this.#waiting.get(kept));
-    this.#waiting.delete(kept);
+  #remove(idle: IdleChild): void {
+    clearTimeout(this.#waiting.get(idle));
+    this.#waiting.delete(idle);
   }
 }

@@ -17,7 +17,7 @@ import { nodeLibraries } from './node-libraries.ts';
 import { RESERVED_MB } from './node-flags.ts';
 
 /*
- * The operating system's sandbox layers, or "walls". They back up the compartment and Node's permission model, in
+ * The operating system's sandbox layers. They back up the compartment and Node's permission model, in
  * case one of those has a hole. The available layers are found by trying them.
  */
 
@@ -90,32 +90,35 @@ export function sandboxLayers(): readonly SandboxLayer[] {
 /** Wraps the command line `node` in the given sandbox layers. */
 export function sandboxed(
   node: readonly string[],
-  needs: SandboxRequirements,
-  walls: readonly SandboxLayer[],
+  requirements: SandboxRequirements,
+  layers: readonly SandboxLayer[],
 ): SandboxedCommand {
   let command = [...node];
-  if (walls.includes('bubblewrap')) command = [...bubblewrap(needs), ...command];
-  if (walls.includes('other-user')) command = [...otherUser(), ...command];
-  if (walls.includes('no-network')) command = [find('unshare') ?? 'unshare', '--net', '--', ...command];
-  if (walls.includes('limits')) command = [...limits(needs), ...command];
+  if (layers.includes('bubblewrap')) command = [...bubblewrap(requirements), ...command];
+  if (layers.includes('other-user')) command = [...otherUser(), ...command];
+  if (layers.includes('no-network')) command = [find('unshare') ?? 'unshare', '--net', '--', ...command];
+  if (layers.includes('limits')) command = [...limits(requirements), ...command];
   const [first = '', ...args] = command;
   return { command: first, args };
 }
 
 /** Wraps a compiler's command line in this machine's sandbox, and creates the folders that it may write. */
-export function sandboxedCompiler(command: readonly string[], needs: SandboxRequirements): SandboxedCommand {
-  const walls = sandboxLayers();
-  for (const folder of needs.writes ?? []) {
+export function sandboxedCompiler(
+  command: readonly string[],
+  requirements: SandboxRequirements,
+): SandboxedCommand {
+  const layers = sandboxLayers();
+  for (const folder of requirements.writes ?? []) {
     mkdirSync(folder, { recursive: true });
-    if (walls.includes('other-user')) chownSync(folder, Number(NOBODY), CHILD_GROUP);
+    if (layers.includes('other-user')) chownSync(folder, Number(NOBODY), CHILD_GROUP);
   }
-  return sandboxed(command, { ...needs, hasOwnSession: true }, walls);
+  return sandboxed(command, { ...requirements, hasOwnSession: true }, layers);
 }
 
 /** If the compiler runs as another user, returns the outermost folder of a path that this user can't enter. */
-export function folderBlockingCompiler(path: string, walls = sandboxLayers()): string | undefined {
-  if (!walls.includes('other-user')) return undefined;
-  const above = dirname(path) === path ? undefined : folderBlockingCompiler(dirname(path), walls);
+export function folderBlockingCompiler(path: string, layers = sandboxLayers()): string | undefined {
+  if (!layers.includes('other-user')) return undefined;
+  const above = dirname(path) === path ? undefined : folderBlockingCompiler(dirname(path), layers);
   return above ?? ((statSync(path).mode & constants.S_IXOTH) === 0 ? path : undefined);
 }
 
@@ -193,18 +196,18 @@ function probe(): readonly SandboxLayer[] {
     writeCachedJson(SANDBOX_LAYERS_CACHE_KEY, state ?? null);
     return all;
   }
-  const walls = limits.filter((wall) => works([wall]));
-  if (bubblewrap !== undefined && works([...walls, bubblewrap])) return [...walls, bubblewrap];
-  for (const wall of forRoot) if (works([...walls, wall])) walls.push(wall);
-  return walls;
+  const layers = limits.filter((layer) => works([layer]));
+  if (bubblewrap !== undefined && works([...layers, bubblewrap])) return [...layers, bubblewrap];
+  for (const layer of forRoot) if (works([...layers, layer])) layers.push(layer);
+  return layers;
 }
 
 /** Describes everything that decides whether Node starts. Returns `undefined` if the system doesn't expose it. */
-function machineState(walls: readonly SandboxLayer[]): string | undefined {
+function machineState(layers: readonly SandboxLayer[]): string | undefined {
   try {
     const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
     const namespaces = ['mnt', 'net', 'pid', 'user'].map((name) => readlinkSync(`/proc/self/ns/${name}`));
-    return JSON.stringify([boot, namespaces, process.getuid?.(), process.execPath, process.version, walls]);
+    return JSON.stringify([boot, namespaces, process.getuid?.(), process.execPath, process.version, layers]);
   } catch {
     return undefined;
   }
@@ -218,8 +221,8 @@ const PROGRAMS: Readonly<Record<SandboxLayer, string>> = {
   'no-network': 'unshare',
 };
 
-function existing(walls: readonly SandboxLayer[]): SandboxLayer[] {
-  return walls.filter((wall) => find(PROGRAMS[wall]) !== undefined);
+function existing(layers: readonly SandboxLayer[]): SandboxLayer[] {
+  return layers.filter((layer) => find(PROGRAMS[layer]) !== undefined);
 }
 
 /** Returns the error of a `bwrap` that is installed, but that the system doesn't allow to run. */
@@ -230,27 +233,27 @@ export function bubblewrapRefusal(): string | undefined {
   return error?.message ?? (stderr.trim().split('\n')[0] || `exit status ${status}`);
 }
 
-function startNode(walls: readonly SandboxLayer[]): SpawnSyncReturns<string> {
-  const needs: SandboxRequirements = {
+function startNode(layers: readonly SandboxLayer[]): SpawnSyncReturns<string> {
+  const requirements: SandboxRequirements = {
     script: process.execPath,
     reads: [],
     dataMb: 512 + RESERVED_MB,
     stackMb: STACK_MB,
   };
-  const { command, args } = sandboxed([process.execPath, '--version'], needs, walls);
+  const { command, args } = sandboxed([process.execPath, '--version'], requirements, layers);
   return spawnSync(command, args, { cwd: '/', env: {}, timeout: PROBE_MS, encoding: 'utf8' });
 }
 
 /** Reports whether Node starts inside these layers. */
-function works(walls: readonly SandboxLayer[]): boolean {
-  const { status, stdout } = startNode(walls);
+function works(layers: readonly SandboxLayer[]): boolean {
+  const { status, stdout } = startNode(layers);
   const isRunning = status === 0 && stdout.trim() === process.version;
-  return isRunning && canReadPrograms(walls);
+  return isRunning && canReadPrograms(layers);
 }
 
 /** Reports whether the sandbox's user can read the programs that children run. */
-function canReadPrograms(walls: readonly SandboxLayer[]): boolean {
-  if (!walls.includes('other-user')) return true;
+function canReadPrograms(layers: readonly SandboxLayer[]): boolean {
+  if (!layers.includes('other-user')) return true;
   const open = ['-x', REPO_ROOT, '-a', '-x', cacheFolderHere()];
   const [command = '', ...args] = [...otherUser(), find('test') ?? 'test', ...open];
   return spawnSync(command, args, { cwd: '/', env: {}, timeout: PROBE_MS }).status === 0;

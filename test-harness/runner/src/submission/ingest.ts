@@ -239,14 +239,14 @@ export type ReadOutcome =
 
 /** Reads a submission into memory once. All later steps use that copy. */
 export async function readSubmission(
-  handin: SubmissionLocation,
+  location: SubmissionLocation,
   options: IngestOptions = {},
 ): Promise<ReadOutcome> {
   try {
     const read = async (how: IngestOptions): Promise<Sources> =>
-      handin.files === undefined
-        ? await ingest(handin.archive ?? handin.path, how)
-        : ingestFiles(handin.name, handin.path, handin.files, how.wanted, how.wantsOther);
+      location.files === undefined
+        ? await ingest(location.archive ?? location.path, how)
+        : ingestFiles(location.name, location.path, location.files, how.wanted, how.wantsOther);
     const inGo = { ...options, wanted: GO_SOURCE };
     const first = await read(options).catch(async (error: unknown) => {
       // Logs in JSON can exceed the limits, but a repository in Go doesn't need them.
@@ -257,9 +257,9 @@ export async function readSubmission(
     if (!isInGo(first)) return { ok: true, sources: first };
     const readGo = async (how: IngestOptions): Promise<Sources> => {
       const own = await read(how);
-      return handin.earlier === undefined
+      return location.earlier === undefined
         ? inPackages(own)
-        : corrected(await ingest(handin.earlier, how), own);
+        : corrected(await ingest(location.earlier, how), own);
     };
     const sources = await readGo(inGo);
     // Only the code can tell which other files matter.

@@ -48,7 +48,7 @@ describe('the step counter', () => {
     const { counter, take } = makeCounter();
     for (let event = 0; event < RUN_FACTOR.steps; event++) {
       take(BUDGET.steps);
-      counter.beginLook();
+      counter.beginInspect();
       take(BUDGET.steps);
       counter.beginEvent();
     }

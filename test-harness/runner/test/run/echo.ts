@@ -6,7 +6,7 @@ import { bundleOwnSources } from '../../src/bundle/bundle.ts';
 import { readSubmission, runJob } from '../../src/index.ts';
 import type { BuildOutcome, Bundle, Job, LabInfo, Row } from '../../src/index.ts';
 import { labIn } from '../../src/run/labs.ts';
-import { withKeptChild } from './kept-children.ts';
+import { withIdleChild } from './kept-children.ts';
 
 export const FIXTURES = join(dirname(fileURLToPath(import.meta.url)), '../fixtures');
 
@@ -66,7 +66,7 @@ export async function runOne(
   more: Partial<Job> = {},
 ): Promise<Row> {
   const job = await jobFor(code, more);
-  const { rows, internalError } = await withKeptChild((keeper) => runJob(job, () => undefined, { keeper }));
+  const { rows, internalError } = await withIdleChild((keeper) => runJob(job, () => undefined, { keeper }));
   const [row] = rows;
   if (row === undefined) throw new Error(internalError ?? 'no row');
   return row;

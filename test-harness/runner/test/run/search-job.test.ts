@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { runJob, searchCode, searchedSeed } from '../../src/index.ts';
 import type { RequestedRun, Job, JobOutcome, Row } from '../../src/index.ts';
 import { jobFor } from './echo.ts';
-import { withKeptChild } from './kept-children.ts';
+import { withIdleChild } from './kept-children.ts';
 
 const run = (job: Job): Promise<JobOutcome> =>
-  withKeptChild((keeper) => runJob(job, () => undefined, { keeper }));
+  withIdleChild((keeper) => runJob(job, () => undefined, { keeper }));
 
 /** The code fails in runs that are longer than this. */
 const lasting = (ms: number): Promise<Job> =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runJob, unexecutedLines } from '../../src/index.ts';
 import { jobFor } from './echo.ts';
-import { withKeptChild } from './kept-children.ts';
+import { withIdleChild } from './kept-children.ts';
 
 const CODE = {
   'echo.ts': `import { name } from './words.ts';
@@ -34,12 +34,14 @@ export default function make(host: Told): object {
 
 test('unexecuted lines are named, and finding them changes no run', async () => {
   const job = await jobFor(CODE, { record: false });
-  const [plain, told] = await withKeptChild(async (keeper) => [
+  const [plain, outcome] = await withIdleChild(async (keeper) => [
     await runJob(job, () => undefined, { keeper }),
     await runJob({ ...job, tellPlaces: true }, () => undefined, { keeper }),
   ]);
-  expect(told?.rows.map(({ traceHash }) => traceHash)).toEqual(plain?.rows.map(({ traceHash }) => traceHash));
-  const executed = new Set(told?.rows.flatMap(({ places = [] }) => places));
+  expect(outcome?.rows.map(({ traceHash }) => traceHash)).toEqual(
+    plain?.rows.map(({ traceHash }) => traceHash),
+  );
+  const executed = new Set(outcome?.rows.flatMap(({ places = [] }) => places));
   expect(unexecutedLines(job.implementation, executed)).toEqual([
     { file: 'echo.ts', from: 9, to: 12 },
     { file: 'echo.ts', from: 15, to: 15 },

@@ -20,8 +20,8 @@ export function missingFunctionError(entry: string, name: string): ViolationErro
 
 /** The entry file exports a different `contract`. */
 export function wrongContractError(entry: string, given: unknown, contract: string): ViolationError {
-  const said = typeof given === 'string' ? `"${given.slice(0, 40)}"` : `a ${typeof given}`;
-  return refused(say('contract/for another', { entry, given: said, contract }));
+  const text = typeof given === 'string' ? `"${given.slice(0, 40)}"` : `a ${typeof given}`;
+  return refused(say('contract/for another', { entry, given: text, contract }));
 }
 
 /** The entry file's default export isn't a function. */

@@ -59,7 +59,7 @@ export class RaftStates {
     const inside = raft.inspect?.();
     // If the student stores the term in another field, the starter's inspect() returns stale values. Use status() in
     // that case.
-    if (inside === undefined || inside.currentTerm < raft.status().term) return this.#lookAtStatus(raft);
+    if (inside === undefined || inside.currentTerm < raft.status().term) return this.#pollStatus(raft);
     const { role, currentTerm, votedFor, commitIndex, lastApplied, lastIncludedIndex, lastIndex } = inside;
     const lastTerm = inside.entry(lastIndex)?.term ?? inside.lastIncludedTerm;
     const key = [
@@ -118,7 +118,7 @@ export class RaftStates {
     else this.#show('raft/lease', say('read', { number: ++this.#leaseReads }), say('lease', { index }));
   }
 
-  #lookAtStatus(raft: Raft): void {
+  #pollStatus(raft: Raft): void {
     const { term, isLeader, leaderHint } = raft.status();
     const key = [term, isLeader, leaderHint].join();
     if (key === this.#known) return;

@@ -63,9 +63,9 @@ export class ClientTasks<Driver, Machine extends ClientMachine & Driver> {
         const clients = [...new Set(waiting.map(({ client }) => client))];
         const waited = Math.round(this.#world.now - from);
         const machines = [...new Set(waiting.map(({ driver }) => driver))];
-        const said = textOf(typeof why === 'function' ? why(machines) : why);
+        const sentence = textOf(typeof why === 'function' ? why(machines) : why);
         const lead = { kind: 'stall', sinceMs: from, waiting: clients } as const;
-        return broken('progress/no answer', { waited, clients, why: said }, { kind: 'liveness', lead });
+        return broken('progress/no answer', { waited, clients, why: sentence }, { kind: 'liveness', lead });
       },
     });
   }

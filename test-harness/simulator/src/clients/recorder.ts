@@ -106,9 +106,9 @@ export function historyEventOf<Input, Output>(
 
 const LINE = 160;
 
-function brief(said: string | Sentence): string | Sentence {
-  if (typeof said === 'string') return shorten(said);
-  return new Sentence(said, () => shorten(String(said)));
+function brief(text: string | Sentence): string | Sentence {
+  if (typeof text === 'string') return shorten(text);
+  return new Sentence(text, () => shorten(String(text)));
 }
 
 function shorten(text: string): string {

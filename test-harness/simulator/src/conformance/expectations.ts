@@ -21,7 +21,7 @@ export function expectTrue(condition: boolean, what: string): void {
 
 /** The polling interval in ms, and the maximum number of polls. */
 const POLL_MS = 5;
-const LOOKS = 2_000;
+const POLLS = 2_000;
 
 /** Polls until the condition holds. */
 export async function eventually(
@@ -29,7 +29,7 @@ export async function eventually(
   what: string,
   isSo: () => Promise<boolean>,
 ): Promise<void> {
-  for (let look = 0; look < LOOKS; look++) {
+  for (let poll = 0; poll < POLLS; poll++) {
     if (await isSo()) return;
     await world.sleep(POLL_MS);
   }

@@ -82,7 +82,7 @@ class Exploration {
   readonly #tried = new Set<string>();
   readonly #classes = new Set<string>();
   readonly #known: Known[] = [];
-  readonly #found: FailingSchedule[] = [];
+  readonly #failing: FailingSchedule[] = [];
   /** The starting points of the random walks: the fault-free run, and the runs in which timeouts collide. */
   #roots: readonly Known[] = [];
   #schedules = 0;
@@ -101,7 +101,7 @@ class Exploration {
       classes: this.#classes.size,
       crashPoints: this.#crashPoints,
       deviations: this.#deviations,
-      found: this.#found,
+      found: this.#failing,
       isCut: this.#isCut,
     };
   }
@@ -109,7 +109,7 @@ class Exploration {
   get #isOver(): boolean {
     const { stopAtFirst = false } = this.#options;
     const isEnough = typeof stopAtFirst === 'function' ? stopAtFirst : (): boolean => stopAtFirst;
-    return this.#isCut || this.#found.some(({ result }) => isEnough(result));
+    return this.#isCut || this.#failing.some(({ result }) => isEnough(result));
   }
 
   async start(): Promise<void> {
@@ -160,7 +160,7 @@ class Exploration {
       if (result === undefined) continue;
       this.#crashPoints += schedule.plan.crashes.length;
       this.#deviations = Math.max(this.#deviations, deviationsIn(schedule));
-      if (result.verdict.status === 'fail') this.#found.push({ schedule, result });
+      if (result.verdict.status === 'fail') this.#failing.push({ schedule, result });
       const orderHash = result.exploration?.orderHash ?? result.traceHash;
       if (this.#classes.has(orderHash)) continue;
       this.#classes.add(orderHash);

@@ -90,14 +90,15 @@ export function firstMistake({ property, atMs, explanation }: Explained): Explan
 /**
  * Puts a failure into words.
  *
- * @param say translates a text.
+ * @param translate translates a text.
  */
 export function describeFailure(
   { verdict, seed, threw, circumstances = [], traceHash, lines }: ReportInput,
-  say: (text: string | Sentence) => string = String,
+  translate: (text: string | Sentence) => string = String,
 ): FailureReport {
-  const show = (text: string | Sentence): string => withShortNames(visibleText(say(text)), seed);
-  const split = (told: Message): string[] => sentencesIn(withLimit(show(plainly(told)), told.phrase));
+  const show = (text: string | Sentence): string => withShortNames(visibleText(translate(text)), seed);
+  const split = (message: Message): string[] =>
+    sentencesIn(withLimit(show(plainly(message)), message.phrase));
   const { explanation } = verdict;
   const stored = explanation === undefined ? [] : [explanation, ...(explanation.details ?? [])];
   const mistake = firstMistake(verdict);
@@ -109,11 +110,11 @@ export function describeFailure(
   const [violation = '', ...remarks] = opening === undefined ? [] : split(verdict);
   const rule = stored.find(({ phrase }) => phrase?.id === 'explain/rule');
   const evidence = stored
-    .filter((told) => told !== opening && told !== rule && !isProfile(told))
-    .map((told) => rowOf(told, show));
+    .filter((sentence) => sentence !== opening && sentence !== rule && !isProfile(sentence))
+    .map((sentence) => rowOf(sentence, show));
   const remark = stored
-    .filter((told) => isProfile(told) && told.message !== '')
-    .map((told) => rowOf(told, show));
+    .filter((sentence) => isProfile(sentence) && sentence.message !== '')
+    .map((sentence) => rowOf(sentence, show));
   const isThrowShown = [mistake, ...evidence].some((one) => one?.atMs === threw?.atMs);
   // The violation's further sentences are about the symptom, and would lead away from a known cause.
   const isUnbegun = unstartedWorkIn(verdict) !== undefined;

@@ -97,13 +97,13 @@ class Episode {
 
   /** Returns whether the trial's fault was injected. */
   async play(trial?: Trial): Promise<boolean> {
-    const performance = await this.#options.prepare();
+    const episodeRun = await this.#options.prepare();
     const requests = new Map<string, KeptRequest>();
     let injected: Promise<void> | undefined;
     let isAiming = true;
     this.#world.watch((event) => {
       this.#onEvent?.(event);
-      const target = this.#targetOf(event, performance);
+      const target = this.#targetOf(event, episodeRun);
       if (target === undefined) return;
       if (event.type === 'request' && !requests.has(target))
         requests.set(target, { node: event.node, repeat: event.copy() });
@@ -111,19 +111,19 @@ class Episode {
       this.targets.getOrInsert(target, event);
       if (target === trial?.target) injected = this.#inject(trial.fault, event);
     });
-    await performance.begin();
-    await this.#waitFor(() => injected !== undefined || performance.isDone(), this.#options.withinMs);
+    await episodeRun.begin();
+    await this.#waitFor(() => injected !== undefined || episodeRun.isDone(), this.#options.withinMs);
     await this.#waitFor(() => injected !== undefined, this.#options.lingerMs);
     isAiming = false;
     await injected;
-    await this.#world.uncut(() => performance.check());
+    await this.#world.uncut(() => episodeRun.check());
     this.#world.watch(undefined);
     this.#earlier = [...this.#earlier, ...requests.values()].slice(-KEPT_REQUESTS);
     return injected !== undefined;
   }
 
-  #targetOf(event: Arrival, performance: EpisodeRun): string | undefined {
-    const roles = [event.node, event.from ?? event.node].map((node) => performance.roleOf(node));
+  #targetOf(event: Arrival, episodeRun: EpisodeRun): string | undefined {
+    const roles = [event.node, event.from ?? event.node].map((node) => episodeRun.roleOf(node));
     if (roles.includes(undefined) || this.#options.isOwn?.(event) === false) return undefined;
     return `${roles.join()} ${event.kind}`;
   }

@@ -24,7 +24,7 @@ export interface SingleFault {
   /** Keeps the event's message from its node. Otherwise the fault comes right after the node has handled it. */
   readonly holds?: true;
   fits(event: Arrival, groupOf: FaultContext['groupOf']): boolean;
-  inject(scene: FaultContext): Promise<void> | void;
+  inject(context: FaultContext): Promise<void> | void;
 }
 
 type Victim = 'receiver' | 'sender';
@@ -36,14 +36,14 @@ function victimOf({ node, from }: Arrival, victim: Victim): NodeId | undefined {
 /** Makes a fault that happens to one end of a message, or to the server whose write has finished. */
 function atServer(
   victim: Victim,
-  inject: (scene: FaultContext, server: NodeId) => Promise<void> | void,
+  inject: (context: FaultContext, server: NodeId) => Promise<void> | void,
 ): SingleFault {
   return {
     fits(event, groupOf) {
       const server = victimOf(event, victim);
       return server !== undefined && groupOf(server).length > 0;
     },
-    inject: (scene) => inject(scene, victimOf(scene.event, victim) ?? scene.event.node),
+    inject: (context) => inject(context, victimOf(context.event, victim) ?? context.event.node),
   };
 }
 
@@ -99,9 +99,9 @@ export const SINGLE_FAULTS = {
   delayDuring: (other: SingleFault): SingleFault => ({
     holds: true,
     fits: (event, groupOf) => isMessage(event) && other.fits(event, groupOf),
-    async inject(scene) {
-      await other.inject(scene);
-      scene.release();
+    async inject(context) {
+      await other.inject(context);
+      context.release();
     },
   }),
   /** The system goes on working while the message is in flight, so its sender's state is no longer what it sent. */
@@ -114,10 +114,10 @@ export const SINGLE_FAULTS = {
   swapped: (work: () => Promise<void>, withinMs: number): SingleFault => ({
     holds: true,
     fits: isRequest,
-    async inject(scene) {
+    async inject(context) {
       await work();
-      await scene.next(withinMs);
-      scene.release();
+      await context.next(withinMs);
+      context.release();
     },
   }),
   duplicate: { fits: isRequest, inject: ({ repeat }) => repeat() } satisfies SingleFault,

@@ -86,7 +86,7 @@ export interface RunOptions {
   /** Called before each event of a node, so that a debugger can stop there. It must not affect the run. */
   readonly onNodeEvent?: (node: NodeId, atMs: number) => void;
   /** Called after each event of a node, before the lab samples it. It must not affect the run. */
-  readonly onNodeLook?: () => void;
+  readonly onInspect?: () => void;
   /** Learns what the copy of each message finds, so that its checks needn't walk the message again. */
   readonly contentListener?: ContentListener;
   /** Finds the lines of a user's test in an error's stack, so that a report can show them. */

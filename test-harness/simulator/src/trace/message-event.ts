@@ -47,18 +47,18 @@ function textOf(
 }
 
 /**
- * Returns the `text` and `phrase` of a message event. Passing the same `said` for several events lets them share one
- * copy of the text.
+ * Returns the `text` and `phrase` of a message event. Passing the same `sentence` for several events lets them share
+ * one copy of the text.
  */
 export function describeMessage(
   kind: TraceEvent['kind'],
   rpc: Rpc,
   { from, to }: Pick<MessagePart, 'from' | 'to'>,
-  said: Sentence = describeRpc(rpc),
+  sentence: Sentence = describeRpc(rpc),
 ): { readonly text: string; readonly phrase: Phrase } {
   const why = rpc.loss === undefined ? undefined : String(describeLoss(rpc.loss, to));
-  const text = textOf(kind, { content: String(said), from, to, why });
-  return { text, phrase: { id: said.id, values: said.values } };
+  const text = textOf(kind, { content: String(sentence), from, to, why });
+  return { text, phrase: { id: sentence.id, values: sentence.values } };
 }
 
 /** Clears a message event's text, which can be rebuilt from its phrase. This halves the size of a trace in transit. */

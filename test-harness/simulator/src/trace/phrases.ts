@@ -27,11 +27,11 @@ export class Phrases {
    *
    * @param text a shorter text to use instead of the sentence's own.
    */
-  add(said: string | Sentence, text: string = String(said)): string {
-    if (typeof said === 'string') return text;
+  add(sentence: string | Sentence, text: string = String(sentence)): string {
+    if (typeof sentence === 'string') return text;
     // Deleting first keeps the map in order of last use, so we evict the least recently used text.
     this.#byText.delete(text);
-    this.#byText.set(text, cutPhrase(said));
+    this.#byText.set(text, cutPhrase(sentence));
     if (this.#byText.size > CAPACITY) {
       const [oldest = ''] = this.#byText.keys();
       this.#byText.delete(oldest);

@@ -76,9 +76,11 @@ export class Recorder {
     },
   ): number {
     const sequence = ++this.#sequence;
-    const { atUs, kind, node, parent, message, text: said, property, contradicts } = event;
+    const { atUs, kind, node, parent, message, text: sentence, property, contradicts } = event;
     const { text, phrase } =
-      event.phrase === undefined ? this.#wordingOf(said) : { text: cut(String(said)), phrase: event.phrase };
+      event.phrase === undefined
+        ? this.#wordingOf(sentence)
+        : { text: cut(String(sentence)), phrase: event.phrase };
     // Spreading the optional fields would be slow.
     const made: { -readonly [Key in keyof TraceEvent]?: TraceEvent[Key] } = { sequence, atUs, kind };
     if (node !== undefined) made.node = node;
@@ -100,20 +102,20 @@ export class Recorder {
   }
 
   /** Describes a recent event again, now that more is known about it. */
-  reword(sequence: number, said: Sentence): void {
+  reword(sequence: number, sentence: Sentence): void {
     const index = this.#events.findLastIndex((event) => event.sequence <= sequence);
     const event = this.#events[index];
     if (event?.sequence !== sequence) return;
-    Object.assign(event, this.#wordingOf(said));
+    Object.assign(event, this.#wordingOf(sentence));
   }
 
   /** The timers of code that polls repeat a few sentences. */
-  #wordingOf(said: string | Sentence): Wording {
-    if (typeof said === 'string') return { text: cut(said) };
-    let wording = this.#wordings.get(said);
+  #wordingOf(text: string | Sentence): Wording {
+    if (typeof text === 'string') return { text: cut(text) };
+    let wording = this.#wordings.get(text);
     if (wording !== undefined) return wording;
     if (this.#wordings.size >= MAX_WORDINGS) this.#wordings.clear();
-    this.#wordings.set(said, (wording = { text: cut(String(said)), phrase: cutPhrase(said) }));
+    this.#wordings.set(text, (wording = { text: cut(String(text)), phrase: cutPhrase(text) }));
     return wording;
   }
 

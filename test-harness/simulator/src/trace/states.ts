@@ -89,13 +89,18 @@ export class StateRecorder {
   /** Sets a value in a node's state. `undefined` removes it. */
   set(node: NodeId, name: string, value: unknown, news?: string | Sentence): void {
     const shortName = cut(name, MAX_VALUE);
-    const said = value === undefined || isSaid(value) ? value : detailOf(value);
-    const text = said === undefined ? undefined : cut(String(said), MAX_DETAIL);
+    const sentence = value === undefined || isText(value) ? value : detailOf(value);
+    const text = sentence === undefined ? undefined : cut(String(sentence), MAX_DETAIL);
     // Labs show many values again after each event. Storing their phrases each time would be slow.
     const before = this.#now.get(node)?.get(shortName);
     if (before === text) return;
     this.#recorder.history?.stateChanged(node, this.#nowUs(), shortName, before, text);
-    this.#setText(node, shortName, said === undefined ? said : this.#recorder.phrases.add(said, text), news);
+    this.#setText(
+      node,
+      shortName,
+      sentence === undefined ? sentence : this.#recorder.phrases.add(sentence, text),
+      news,
+    );
   }
 
   /** The node starts to handle a message with this content. */
@@ -183,7 +188,7 @@ export function shortenOldValues(changes: StateChange[], characters: number, fro
   return first;
 }
 
-function isSaid(value: unknown): value is string | Sentence {
+function isText(value: unknown): value is string | Sentence {
   return typeof value === 'string' || (typeof value === 'object' && value !== null && Sentence.isOne(value));
 }
 

@@ -314,7 +314,7 @@ function messageRow(event: TraceEvent, { news, more, phrases }: Selection, strip
   const ends = { from: part.from, node: part.to, atUs: event.atUs, sequence: event.sequence };
   const message = describeRpc(strip(part));
   const { loss = 'lost' } = part;
-  const textOf = (said: string | Sentence): string => phrases.add(withMore(said, more.get(event)));
+  const textOf = (sentence: string | Sentence): string => phrases.add(withMore(sentence, more.get(event)));
   if (event.kind === 'lost') {
     const known = say('lost because', { message, why: describeLoss(loss, visibleText(part.to)) });
     return [{ kind: 'lost', ...ends, text: textOf(loss === 'lost' ? message : known) }];

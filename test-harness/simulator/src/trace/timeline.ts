@@ -36,7 +36,7 @@ export interface TimelineOptions {
   /** The phrases of the steps. Without them, steps can't be translated. */
   readonly phrases?: Phrases;
   /** Translates a row. */
-  readonly say?: (row: RowText) => string;
+  readonly translate?: (row: RowText) => string;
   /** Draws with ASCII characters only, for simple terminals. */
   readonly ascii?: boolean;
   /** Colors a piece of text. It must not change the text's width. */
@@ -302,7 +302,7 @@ class Canvas {
   readonly #nodes: readonly NodeId[];
   readonly #glyphs: Glyphs;
   readonly #paint: (style: TimelineStyle, text: string) => string;
-  readonly #say: (row: Row) => string;
+  readonly #textOf: (row: Row) => string;
   readonly #timeColumns: number;
   readonly #lane: number;
   readonly #textColumns: number;
@@ -318,13 +318,13 @@ class Canvas {
     this.#nodes = nodes;
     this.#glyphs = options.ascii === true ? ASCII : UNICODE;
     this.#paint = options.paint ?? ((_, text) => text);
-    const { phrases, say } = options;
-    this.#say = (row) => {
-      const said = describeRow(row, phrases);
-      const phrase = typeof said === 'string' ? {} : { phrase: said };
-      return say === undefined
-        ? String(said)
-        : visibleText(say({ kind: row.kind, text: String(said), ...phrase }));
+    const { phrases, translate } = options;
+    this.#textOf = (row) => {
+      const text = describeRow(row, phrases);
+      const phrase = typeof text === 'string' ? {} : { phrase: text };
+      return translate === undefined
+        ? String(text)
+        : visibleText(translate({ kind: row.kind, text: String(text), ...phrase }));
     };
     this.#timeColumns = rows.reduce((most, row) => Math.max(most, timeOf(row).length + 2), MIN_TIME_COLUMNS);
     const share = Math.floor(
@@ -369,7 +369,7 @@ class Canvas {
     if (row.kind === 'crash' && row.node !== undefined) this.#down.set(row.node, row.atUs);
     const time = timeOf(row);
     const lines =
-      isShort && row.kind !== 'violation' ? wrap(this.#say(row), this.#textColumns) : this.#describe(row);
+      isShort && row.kind !== 'violation' ? wrap(this.#textOf(row), this.#textColumns) : this.#describe(row);
     if (place !== undefined && displayWidth(`${lines.at(-1) ?? ''}  ${place}`) > this.#textColumns)
       lines.push('');
     const rest = this.#blankLanes();
@@ -385,7 +385,7 @@ class Canvas {
 
   #describe(row: Row): string[] {
     const { kind } = row;
-    const text = this.#say(row);
+    const text = this.#textOf(row);
     const max =
       kind === 'message' || kind === 'lost'
         ? MAX_MESSAGE_LINES

@@ -20,7 +20,7 @@ export class Call {
   readonly scope: string;
   readonly method: string;
   /** The counters of the caller's scope. */
-  readonly account: NodeCounters;
+  readonly counters: NodeCounters;
   /** When the call times out, in µs. */
   deadlineUs: number;
   /** The promise that the caller awaits. */
@@ -43,7 +43,7 @@ export class Call {
     this.scope = scope;
     this.method = method;
     this.deadlineUs = deadlineUs;
-    this.account = caller.node.scopeAccount(scope);
+    this.counters = caller.node.scopeAccount(scope);
     this.promise = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;

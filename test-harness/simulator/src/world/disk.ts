@@ -102,15 +102,15 @@ export class SimDisk {
   write(incarnation: Incarnation, scope: string, batch: Readonly<Record<string, unknown>>): Promise<void> {
     const { world } = this.#node;
     // An invalid batch throws here, before it has any effect.
-    const copied = copyValue(batch, 'the batch');
-    hostWork.steps += copied.bytes;
+    const copy = copyValue(batch, 'the batch');
+    hostWork.steps += copy.bytes;
     const submit = (resolve: () => void, reject: (error: DiskError) => void): void => {
       if (!incarnation.effect()) return;
       const operation = ++incarnation.diskOperations;
       hostWork.steps += WORK_STEPS.operation;
-      const entries = toEntries(copied);
+      const entries = toEntries(copy);
       const past = world.happenedBefore?.sent(this.#node.index);
-      const { bytes } = copied;
+      const { bytes } = copy;
       const write: PendingWrite = {
         scope,
         entries,
@@ -122,7 +122,7 @@ export class SimDisk {
         resolve,
         reject,
       };
-      this.#account(scope, incarnation, copied);
+      this.#account(scope, incarnation, copy);
       apply(this.#visible, write);
       this.#pending.push(write);
       const endUs = Math.max(this.#lastEndUs, this.#node.departureUs) + this.#latencyOf(write);
@@ -313,15 +313,15 @@ export class SimDisk {
     return new Promise(crossing(world.crossings, submit));
   }
 
-  #account(scope: string, incarnation: Incarnation, copied: ValueCopy): void {
-    const accounts = [this.#node.account, incarnation.scopes.get(scope)?.account];
-    for (const account of accounts) {
-      if (account === undefined) continue;
-      account.diskWrites++;
-      account.diskBytes += copied.bytes;
+  #account(scope: string, incarnation: Incarnation, copy: ValueCopy): void {
+    const accounts = [this.#node.counters, incarnation.scopes.get(scope)?.counters];
+    for (const counters of accounts) {
+      if (counters === undefined) continue;
+      counters.diskWrites++;
+      counters.diskBytes += copy.bytes;
     }
-    this.#node.world.hash.add(this.#node.index, CODE.diskWrite, copied.hash);
-    this.#node.world.actionLog?.add('disk', this.#node.index, copied.hash);
+    this.#node.world.hash.add(this.#node.index, CODE.diskWrite, copy.hash);
+    this.#node.world.actionLog?.add('disk', this.#node.index, copy.hash);
   }
 
   #draw(incarnation: Incarnation, operation: number): DiskDraw {

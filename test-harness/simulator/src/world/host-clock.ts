@@ -23,7 +23,7 @@ const MAX_DELAY_MS = 1e12;
 /** Makes the clock of one boot, for one scope. */
 export function makeClock(incarnation: Incarnation, scope: string): Clock {
   const { world, node } = incarnation;
-  const account = node.scopeAccount(scope);
+  const counters = node.scopeAccount(scope);
   // Time stands still for a boot that has crashed.
   let frozenAtMs: number | undefined;
   const wallMs = (): number => {
@@ -39,7 +39,7 @@ export function makeClock(incarnation: Incarnation, scope: string): Clock {
     incarnation.refuseWhenMuted();
     if (!incarnation.alive) return Object.freeze({ cancel: () => undefined });
     const delayMs = Math.min(Math.max(ms, 0), MAX_DELAY_MS);
-    account.timers++;
+    counters.timers++;
     return startTimer(world, incarnation, delayMs, run);
   };
   const sleep = (ms: number): Promise<void> =>
@@ -57,16 +57,20 @@ function startTimer(world: World, incarnation: Incarnation, ms: number, run: () 
   const dueUs = dueAt(world, node, world.nowUs + node.clock.trueUs(ms));
   const work = new TimerWork(incarnation, run, ms);
   hostWork.steps += WORK_STEPS.timer;
-  world.actionLog?.add('timer', `${node.id}:${node.account.timers}`, dueUs);
-  node.account.timers++;
+  world.actionLog?.add('timer', `${node.id}:${node.counters.timers}`, dueUs);
+  node.counters.timers++;
   incarnation.pendingTimers++;
   if (incarnation.pendingTimers > world.limits.timers) {
     const values = { node: node.id, limit: world.limits.timers };
     world.fail(broken('bounded timers/pending', values, { kind: 'budget' }));
   }
   world.schedule(dueUs, node.index, work);
-  if (world.census !== undefined && world.sequence >= world.census.from && incarnation.work === undefined)
-    world.census.count(incarnation, round(ms));
+  if (
+    world.repeatDetector !== undefined &&
+    world.sequence >= world.repeatDetector.from &&
+    incarnation.work === undefined
+  )
+    world.repeatDetector.count(incarnation, round(ms));
   if (world.recorder !== undefined) recordTimer(incarnation, work, ms, dueUs);
   return Object.freeze({ cancel: crossing(world.crossings, () => work.cancel()) });
 }
@@ -89,8 +93,8 @@ function recordTimer(incarnation: Incarnation, work: TimerWork, ms: number, dueU
 }
 
 /** Returns when the node's new timer fires. A what-if override can move it. */
-function dueAt({ whatIf, nowUs }: World, { id, account }: SimNode, dueUs: number): number {
-  return whatIf === undefined ? dueUs : whatIf.timerDueUs(id, account.timers, dueUs, nowUs);
+function dueAt({ whatIf, nowUs }: World, { id, counters }: SimNode, dueUs: number): number {
+  return whatIf === undefined ? dueUs : whatIf.timerDueUs(id, counters.timers, dueUs, nowUs);
 }
 
 /** The Raft paper's shortest election timeout. Shorter timers are for heartbeats, retries and polling. */
@@ -133,7 +137,7 @@ class TimerWork extends NodeWork {
     this.#work = incarnation.work;
     const lines = incarnation.world.recorder?.lines;
     this.#setBy = this.#work === undefined ? lines?.timerSet() : lines?.called();
-    this.#number = incarnation.node.account.timers;
+    this.#number = incarnation.node.counters.timers;
   }
 
   /** The timer's name in the recorded states. */

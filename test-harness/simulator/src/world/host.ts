@@ -92,7 +92,7 @@ function makeScope(parts: Parts, scope: string): Host {
 function scopeState(incarnation: Incarnation, scope: string): ScopeState {
   let state = incarnation.scopes.get(scope);
   if (state === undefined) {
-    state = { service: undefined, account: incarnation.node.scopeAccount(scope) };
+    state = { service: undefined, counters: incarnation.node.scopeAccount(scope) };
     incarnation.scopes.set(scope, state);
   }
   return state;

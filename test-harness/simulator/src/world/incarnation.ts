@@ -11,7 +11,7 @@ import type { CrashTime, Failure, World } from './world.ts';
 /** The service and the counters of one scope in one boot. */
 export interface ScopeState {
   service: object | undefined;
-  readonly account: NodeCounters;
+  readonly counters: NodeCounters;
 }
 
 /** A call whose handler is still running. */
@@ -149,7 +149,7 @@ export class Incarnation {
   /** Lets the lab look at the node. This runs after each of the node's events. */
   sample(): void {
     if (!this.isBooted || this.lab.sample === undefined || this.context === undefined) return;
-    this.world.onNodeLook?.();
+    this.world.onInspect?.();
     this.world.recorder?.lines?.look();
     this.muted = true;
     try {

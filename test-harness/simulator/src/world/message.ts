@@ -23,7 +23,7 @@ export abstract class Message extends NodeWork {
   /** The events that happened before the send, if a judge asks for them. */
   past: CausalPast | undefined = undefined;
   private text: ContentText | undefined = undefined;
-  private described: { readonly rpc: Rpc; readonly said: Sentence } | undefined = undefined;
+  private described: { readonly rpc: Rpc; readonly sentence: Sentence } | undefined = undefined;
 
   constructor(
     node: SimNode,
@@ -131,11 +131,11 @@ export abstract class Message extends NodeWork {
     const ends = { from: this.from.id, to: this.node.id };
     // The send and the delivery share one sentence, which saves time and memory.
     const rpc = this.described?.rpc ?? this.describe(this.textIn(recorder).preview);
-    this.described ??= { rpc, said: describeRpc(rpc) };
+    this.described ??= { rpc, sentence: describeRpc(rpc) };
     const node = kind === 'deliver' ? ends.to : ends.from;
     const { text, phrase } =
       loss === undefined
-        ? describeMessage(kind, rpc, ends, this.described.said)
+        ? describeMessage(kind, rpc, ends, this.described.sentence)
         : describeMessage(kind, { ...rpc, loss }, ends);
     return recorder.add({
       atUs: nowUs,

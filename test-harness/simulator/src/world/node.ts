@@ -56,7 +56,7 @@ export class SimNode {
   /** The context that handlers get when this node calls them. */
   readonly callContext: CallContext;
   readonly clock = new NodeClock();
-  readonly account = new NodeCounters();
+  readonly counters = new NodeCounters();
   readonly #scopeAccounts = new Map<string, NodeCounters>();
   /** The number of messages sent and writes submitted in all boots, until `isSpared` is set. */
   effects = 0;
@@ -73,7 +73,7 @@ export class SimNode {
   /** How many times longer than usual the node's work takes. */
   slowness = 1;
   #paused = false;
-  /** When the node will next look at its inbox, in µs, or -1. */
+  /** When the node will next poll its inbox, in µs, or -1. */
   #wakeAt = -1;
   /** The second of virtual time in which the node last sent a message, and how many it had sent before that second. */
   #second = -1;
@@ -96,19 +96,19 @@ export class SimNode {
     const second = Math.floor(nowUs / 1_000_000);
     if (second !== this.#second) {
       this.#second = second;
-      this.#messagesBefore = this.account.messages - 1;
+      this.#messagesBefore = this.counters.messages - 1;
     }
-    return this.account.messages - this.#messagesBefore;
+    return this.counters.messages - this.#messagesBefore;
   }
 
   /** Returns the counters of one scope, across all boots. */
   scopeAccount(scope: string): NodeCounters {
-    let account = this.#scopeAccounts.get(scope);
-    if (account === undefined) {
-      account = new NodeCounters();
-      this.#scopeAccounts.set(scope, account);
+    let counters = this.#scopeAccounts.get(scope);
+    if (counters === undefined) {
+      counters = new NodeCounters();
+      this.#scopeAccounts.set(scope, counters);
     }
-    return account;
+    return counters;
   }
 
   /** Runs an event now, or queues it if the node is busy or paused. */
@@ -242,7 +242,7 @@ export class SimNode {
     world.begin(work.code, this.index, work.detail, work.parent);
     world.running = incarnation;
     world.recorder?.begin(this.id, world.nowUs / 1000, work.isOmitted(world));
-    this.account.events++;
+    this.counters.events++;
     this.orderHash?.add(work.code, work.detail, 0);
     this.freeAtUs = world.nowUs + EVENT_COST_US * this.slowness;
     this.spend(work.bytes);

@@ -55,7 +55,7 @@ export function resultOf(world: World, setup: Setup, verdict: Verdict, bounds: B
     traceHash: world.hash.hex,
     simulatedMs: world.nowUs / 1000,
     // The total includes the events of the script and the devices.
-    counters: { ...NodeCounters.sum(world.nodes.map(({ account }) => account)), events: world.sequence },
+    counters: { ...NodeCounters.sum(world.nodes.map(({ counters }) => counters)), events: world.sequence },
     ...(world.quietPeriods > 0 && { quietPeriods: world.quietPeriods }),
     faults: Object.fromEntries([...world.faults].sort(([a], [b]) => (a < b ? -1 : 1))),
     bounds: [...bounds],

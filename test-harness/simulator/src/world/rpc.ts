@@ -38,17 +38,17 @@ const FIRST_LINK_SOURCE = 1024;
 /** Sends the request of a new call. The caller's Host has checked and copied the arguments. */
 export function sendRequest(world: World, call: Call, args: unknown, bytes: number, hash: number): void {
   const from = call.caller.node;
-  from.account.calls++;
-  call.account.calls++;
+  from.counters.calls++;
+  call.counters.calls++;
   const thinning = world.recorder?.thinning;
   if (thinning !== undefined) {
     const key = `${from.id} ${call.callee.id} ${call.method}`;
     call.isOmitted = thinning.omits(key, hash, world);
     call.weight = thinning.weigh(key, call.isOmitted, world);
   }
-  if (world.census !== undefined && world.sequence >= world.census.from)
-    world.census.count(call.caller, call.name);
-  transmit(world, from, call.callee, call, new Request(call, args, bytes, hash), call.account);
+  if (world.repeatDetector !== undefined && world.sequence >= world.repeatDetector.from)
+    world.repeatDetector.count(call.caller, call.name);
+  transmit(world, from, call.callee, call, new Request(call, args, bytes, hash), call.counters);
 }
 
 /** Sends a message. The network model decides what happens to it. */
@@ -67,8 +67,8 @@ function transmit(
   const draw = network.drawFor(from.index, to.index, number, bytes);
 
   // Count the message, and add it to the trace hash.
-  from.account.messages++;
-  from.account.bytes += bytes;
+  from.counters.messages++;
+  from.counters.bytes += bytes;
   scopeAccount.messages++;
   scopeAccount.bytes += bytes;
   checkBudget(world, from);
@@ -123,8 +123,8 @@ function checkBudget(world: World, node: SimNode): void {
   const { messages, bytes } = world.limits;
   if (node.messagesThisSecond(world.nowUs) > MAX_MESSAGES_PER_SECOND)
     failForTraffic(world, node, 'storm', MAX_MESSAGES_PER_SECOND);
-  else if (node.account.messages > messages) failForTraffic(world, node, 'messages', messages);
-  else if (node.account.bytes > bytes) failForTraffic(world, node, 'bytes', bytes);
+  else if (node.counters.messages > messages) failForTraffic(world, node, 'messages', messages);
+  else if (node.counters.bytes > bytes) failForTraffic(world, node, 'bytes', bytes);
 }
 
 function failForTraffic(

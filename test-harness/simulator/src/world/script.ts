@@ -380,7 +380,7 @@ function countersOf(
   const nodes = id === undefined ? world.nodes : [world.node(id)];
   world.facts?.add(id ?? '', { kind: 'measured', what: 'counters', scope });
   return NodeCounters.sum(
-    nodes.map((node) => (scope === undefined ? node.account : node.scopeAccount(scope))),
+    nodes.map((node) => (scope === undefined ? node.counters : node.scopeAccount(scope))),
   );
 }
 

@@ -74,9 +74,9 @@ export function buildWorld(
     limits: limitsOf(test, options),
     vocabulary: options.lab.traceHints?.vocabulary,
     onNodeEvent: options.onNodeEvent,
-    onNodeLook: options.onNodeLook,
+    onInspect: options.onInspect,
   });
-  world.census = onRepeat && new RepeatDetector(onRepeat);
+  world.repeatDetector = onRepeat && new RepeatDetector(onRepeat);
   world.stopsFlood = options.stopsFlood === true;
   world.contentListener = options.contentListener;
   world.testFrames = options.testFrames;

@@ -34,7 +34,7 @@ export function watchUnstartedWork(
       // Code that throws or hangs may never have got as far as the work.
       if (violation === undefined || violation.kind === 'crash' || violation.kind === 'hang')
         return undefined;
-      const counters = NodeCounters.sum(world.nodes.map(({ account }) => account));
+      const counters = NodeCounters.sum(world.nodes.map(({ counters: nodeCounters }) => nodeCounters));
       const found = finder?.find({ test: test.slice(test.indexOf('/') + 1), violation, counters, crosses });
       if (!found) return undefined;
       const { sentence } = found;

@@ -149,7 +149,7 @@ export class World {
   /** Set if a search needs the run's features. */
   novelty: Novelty | undefined = undefined;
   /** See `RunOptions.onRepeat`. */
-  census: RepeatDetector | undefined = undefined;
+  repeatDetector: RepeatDetector | undefined = undefined;
   /** See `RunOptions.listsActions`. */
   actionLog: ActionLog | undefined = undefined;
   /** Set once a script has waited for an overlap. */
@@ -185,7 +185,7 @@ export class World {
   /** See `RunOptions`. */
   readonly onNodeEvent: ((node: NodeId, atMs: number) => void) | undefined;
   /** See `RunOptions`. */
-  readonly onNodeLook: (() => void) | undefined;
+  readonly onInspect: (() => void) | undefined;
   readonly #heap = new EventHeap<ScheduledEvent>();
   readonly #byId = new Map<NodeId, SimNode>();
   #network: Network | undefined;
@@ -198,7 +198,7 @@ export class World {
     limits: WorldLimits;
     vocabulary?: Vocabulary | undefined;
     onNodeEvent?: ((node: NodeId, atMs: number) => void) | undefined;
-    onNodeLook?: (() => void) | undefined;
+    onInspect?: (() => void) | undefined;
   }) {
     this.chooser = options.chooser;
     this.vocabulary = options.vocabulary;
@@ -210,7 +210,7 @@ export class World {
     this.facts = options.keepsFacts === true ? new FactLog(this) : undefined;
     this.limits = options.limits;
     this.onNodeEvent = options.onNodeEvent;
-    this.onNodeLook = options.onNodeLook;
+    this.onInspect = options.onInspect;
   }
 
   /** True if a search or a script is watching for events that reach a node in the middle of a step. */

@@ -53,27 +53,27 @@ describe("a server's log on the page", () => {
   ] as const;
 
   test('changes only where the log changes', () => {
-    const look = watcher();
-    expect(look([a])).toEqual(['log/1: there']);
-    expect(look([a, b])).toEqual(['log/2: stores "b" (term 1) at index 2']);
-    expect(look([a, b])).toEqual([]);
-    expect(look([a, c])).toEqual(['log/2: replaces "b" (term 1) at index 2 with "b" (term 2)']);
-    expect(look([a], 1)).toEqual(['log/1: gone', 'log/2: truncates its log after index 1']);
+    const poll = watcher();
+    expect(poll([a])).toEqual(['log/1: there']);
+    expect(poll([a, b])).toEqual(['log/2: stores "b" (term 1) at index 2']);
+    expect(poll([a, b])).toEqual([]);
+    expect(poll([a, c])).toEqual(['log/2: replaces "b" (term 1) at index 2 with "b" (term 2)']);
+    expect(poll([a], 1)).toEqual(['log/1: gone', 'log/2: truncates its log after index 1']);
   });
 
   test('takes a copy of a command for the same entry', () => {
-    const look = watcher();
-    look([{ term: 1, command: { key: 1 } }]);
-    expect(look([{ term: 1, command: { key: 1 } }])).toEqual([]);
+    const poll = watcher();
+    poll([{ term: 1, command: { key: 1 } }]);
+    expect(poll([{ term: 1, command: { key: 1 } }])).toEqual([]);
   });
 
   test('shows a command that was changed in place, however deep the change', () => {
     const [flat, nested, list] = [{ key: 1 }, { inner: { key: 1 } }, [1]];
     const log = [flat, nested, list].map((command) => ({ term: 1, command }));
-    const look = watcher();
-    look(log);
+    const poll = watcher();
+    poll(log);
     flat.key = nested.inner.key = list[0] = 2;
-    expect(look(log)).toEqual([
+    expect(poll(log)).toEqual([
       'log/1: replaces {key: 1} (term 1) at index 1 with {key: 2} (term 1)',
       'log/2: replaces {inner: {key: 1}} (term 1) at index 2 with {inner: {key: 2}} (term 1)',
       'log/3: replaces [1] (term 1) at index 3 with [2] (term 1)',

@@ -91,13 +91,13 @@ it.each<readonly [string, (network: World['network']) => void]>([
 
 describe('a lost value', () => {
   it('is traced to the write that dropped it first', async () => {
-    const said = await explain(async (world) => {
+    const messages = await explain(async (world) => {
       for (const node of ['n1', 'n2']) await write(world, node, { k: { versions: ['<v7>'] } });
       await on(world, 'n3', (host) => host.peer<Peer>('n2').store({ k: { versions: ['<v8>'] } }));
       await write(world, 'n1', { k: undefined });
       fail(world, LOST);
     });
-    expect(said).toEqual([
+    expect(messages).toEqual([
       'gone.',
       'n1 wrote <v7> to "k".',
       'n2 wrote <v7> to "k".',
@@ -108,16 +108,16 @@ describe('a lost value', () => {
   });
 
   it('is not dropped by a batch that moves it to another key, even as bytes', async () => {
-    const said = await explain(async (world) => {
+    const messages = await explain(async (world) => {
       await write(world, 'n1', { 'log/1': '<v7>' });
       await write(world, 'n1', { 'log/1': undefined, snapshot: Uint8Array.of(0, 60, 118, 55, 62) });
       fail(world, LOST);
     });
-    expect(said.slice(1)).toEqual(['n1 wrote <v7> to "log/1".', '<v7> is now on disk on n1.']);
+    expect(messages.slice(1)).toEqual(['n1 wrote <v7> to "log/1".', '<v7> is now on disk on n1.']);
   });
 
   it('is traced to the crash that discarded its only write', async () => {
-    const said = await explain(async (world) => {
+    const messages = await explain(async (world) => {
       await world
         .invoke('n1', 'act', ({ host }) => {
           void (host as Host).disk.write({ other: 1 });
@@ -127,7 +127,7 @@ describe('a lost value', () => {
         .catch(() => undefined);
       fail(world, LOST);
     });
-    expect(said[1]).toBe('n1 began to write "k" = "<v7>", but a crash at T discarded that write.');
+    expect(messages[1]).toBe('n1 began to write "k" = "<v7>", but a crash at T discarded that write.');
   });
 
   it('is not blamed on disks that the run never uses', async () => {
@@ -178,12 +178,12 @@ describe('a timeout', () => {
   });
 
   it('says nothing about a fault that begins as the run fails', async () => {
-    const said = await explain(async (world) => {
+    const messages = await explain(async (world) => {
       await world.sleep(10);
       world.network.disconnect('n2');
       world.fail({ kind: 'liveness', property: 'progress', message: 'stuck' });
     });
-    expect(said).toEqual(['stuck.']);
+    expect(messages).toEqual(['stuck.']);
   });
 
   it('shows the calls that kept repeating', async () => {
@@ -193,23 +193,23 @@ describe('a timeout', () => {
   });
 
   it('leaves out those calls if the test waited for a size to shrink', async () => {
-    const said = await explain(async (world) => {
+    const messages = await explain(async (world) => {
       await on(world, 'n1', poll(100));
       const violation = { kind: 'budget', property: 'size', message: 'too large' } as const;
       await world.until(() => false, { withinMs: 4000, violation: () => violation });
     });
-    expect(said).toEqual(['too large.']);
+    expect(messages).toEqual(['too large.']);
   });
 
   it.each([
     [100, true],
     [500, false],
   ])('with calls that wait %d ms for a reply after 300 ms blames that: %s', async (timeoutMs, isBlamed) => {
-    const said = await after((world) => {
+    const text = await after((world) => {
       world.network.use(uniformDelay(150, 150));
       return on(world, 'n1', poll(timeoutMs));
     });
-    expect(said.includes('arrived. The call timed out after T')).toBe(isBlamed);
+    expect(text.includes('arrived. The call timed out after T')).toBe(isBlamed);
   });
 
   it('names the long timer of a silent node, unless it was cancelled', async () => {
@@ -222,10 +222,10 @@ describe('a timeout', () => {
   });
 
   it("opens with a request that couldn't be sent", async () => {
-    const said = await after((world) =>
+    const text = await after((world) =>
       on(world, 'n1', (host) => host.peer<Peer>('n2').store({ k: () => 1 })),
     );
-    expect(said).toMatch(/^n1 couldn't send a store message/);
+    expect(text).toMatch(/^n1 couldn't send a store message/);
   });
 
   it.each([
@@ -309,7 +309,7 @@ it('a quote fits on one line, however large the value is', async () => {
 });
 
 it('a node that is wrong after a restart is shown with that restart and its reads', async () => {
-  const said = await explain(async (world) => {
+  const messages = await explain(async (world) => {
     await write(world, 'n2', { term: 1, vote: 'n1' });
     world.crash('n2');
     world.restart('n2');
@@ -317,7 +317,7 @@ it('a node that is wrong after a restart is shown with that restart and its read
     await on(world, 'n2', (host) => host.disk.read('term'));
     world.fail({ kind: 'safety', property: 'durability', message: 'gone', node: 'n2' });
   });
-  expect(said.slice(1, 3)).toEqual(['n2 restarted.', 'n2 read "term" from its disk when it restarted.']);
+  expect(messages.slice(1, 3)).toEqual(['n2 restarted.', 'n2 read "term" from its disk when it restarted.']);
 });
 
 describe('an exception in a background loop', () => {
@@ -350,13 +350,13 @@ describe('an exception in a background loop', () => {
   });
 
   it('is reported even if the test crashes its node first', async () => {
-    const said = await explain(async (world) => {
+    const messages = await explain(async (world) => {
       await world.sleep(50);
       world.crash('n2');
       await world.sleep(9_000);
       fail(world);
     }, throwing);
-    expect(said[0]).toMatch(FIRST);
+    expect(messages[0]).toMatch(FIRST);
   });
 
   it('changes neither the verdict nor the hash', async () => {

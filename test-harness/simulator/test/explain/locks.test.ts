@@ -21,12 +21,12 @@ function wait(goroutine: number, atMs: number, ...holders: LockHolder<Line>[]): 
   return { ...use(goroutine, atMs), holders };
 }
 
-/** Lists each jam as its kind and its waiting goroutines. */
+/** Lists each chain as its kind and its waiting goroutines. */
 function jams(waits: NodeLocks['waits'], { isUp = true, kind = 'liveness', node = 'n2' } = {}): string[] {
   const violation = { kind, node, property: 'progress' };
   const run = { violation, endMs: END_MS, facts: [], servers: [], locks: [{ node: 'n1', isUp, waits }] };
   return lockChainsIn(run as unknown as FailedRun).map(
-    (jam) => `${jam.kind} ${jam.links.map((link) => link.wait.goroutine).join(' ')}`,
+    (chain) => `${chain.kind} ${chain.links.map((link) => link.wait.goroutine).join(' ')}`,
   );
 }
 

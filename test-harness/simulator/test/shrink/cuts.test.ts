@@ -95,10 +95,10 @@ describe('cutting a script, when a judge sees the violation', () => {
     expect(result).toBeDefined();
     if (result === undefined) return;
     const { trace = [] } = await run({ ...result.run, maxEvents: Infinity }, { record: true });
-    const told = trace.filter(({ kind }) =>
+    const events = trace.filter(({ kind }) =>
       ['boot', 'crash', 'fault', 'observe', 'violation'].includes(kind),
     );
-    expect(told.map(({ node, text }) => `${node ?? ''} ${text}`)).toEqual([
+    expect(events.map(({ node, text }) => `${node ?? ''} ${text}`)).toEqual([
       'n1 boot',
       'n1 counts 1',
       'n1 counts 2',

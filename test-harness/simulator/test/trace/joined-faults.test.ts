@@ -62,8 +62,8 @@ describe('a set of simultaneous faults', () => {
     await fc.assert(
       fc.property(fc.uniqueArray(link, { selector: String }), (links) => {
         const text = joinedFaults(links.map(([from, to]) => `cut ${from} → ${to}`));
-        const told = text === '' ? [] : text.split(', ').flatMap(linksOf);
-        expect(told.toSorted()).toEqual(links.map(String).toSorted());
+        const messages = text === '' ? [] : text.split(', ').flatMap(linksOf);
+        expect(messages.toSorted()).toEqual(links.map(String).toSorted());
       }),
     );
   });

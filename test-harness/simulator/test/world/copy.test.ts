@@ -42,9 +42,9 @@ describe('a copied value', () => {
   it('has the same encoding as the original, and knows its size', async () => {
     await fc.assert(
       fc.property(plain, (value) => {
-        const copied = copyValue(value, 'value');
-        expect(hex(encode(copied.value))).toBe(hex(encode(value)));
-        expect(copied.bytes).toBe(encode(value).length);
+        const copy = copyValue(value, 'value');
+        expect(hex(encode(copy.value))).toBe(hex(encode(value)));
+        expect(copy.bytes).toBe(encode(value).length);
       }),
       { numRuns: 500 },
     );

@@ -138,10 +138,10 @@ it.each([
   [7000, [expect.stringMatching(/^n1 called echo 1000 times in 999\.\d ms of virtual time/)]],
   [2000, []],
 ])('a run of %i ms names the call that it repeats most only if it is long', async (ms, expected) => {
-  const said: string[] = [];
+  const messages: string[] = [];
   await runSimulation({
     ...toyRun(steady, (world) => world.sleep(ms)),
-    onRepeat: (what) => said.push(String(what)),
+    onRepeat: (what) => messages.push(String(what)),
   });
-  expect(said).toEqual(expected);
+  expect(messages).toEqual(expected);
 });

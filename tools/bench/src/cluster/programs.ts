@@ -17,12 +17,12 @@ export function startProgram(command: string, settings: Readonly<Record<string, 
   const args = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]);
   const child = spawn(command, args, { stdio: ['ignore', 'ignore', 'pipe'] });
   let isStopping = false;
-  let said = '';
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-2_000)));
+  let message = '';
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (message = (message + text).slice(-2_000)));
   const ended = new Promise<void>((resolve) => {
     child.on('error', () => resolve());
     child.on('close', () => {
-      if (!isStopping) process.stderr.write(`${command} has ended: ${said}\n`);
+      if (!isStopping) process.stderr.write(`${command} has ended: ${message}\n`);
       resolve();
     });
   });

@@ -101,9 +101,9 @@ export class Trial implements TrialOptions {
   }
 
   recordPeer(feature: string, name: string, usage: Usage): void {
-    const measured = this.measured.get(feature);
-    if (measured === undefined) throw new Error(`"${feature}" wasn't measured, so it can't have a peer.`);
-    measured.peer = { name, ...usage };
+    const measurement = this.measured.get(feature);
+    if (measurement === undefined) throw new Error(`"${feature}" wasn't measured, so it can't have a peer.`);
+    measurement.peer = { name, ...usage };
   }
 
   #checked(command: Command, status: number): string {

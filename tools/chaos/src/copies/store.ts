@@ -30,7 +30,7 @@ export interface StoreOptions {
 export const PATIENCE_MS = 90_000;
 
 const HOST = '127.0.0.1';
-const LOOK_EVERY_MS = 100;
+const POLL_MS = 100;
 
 /** Replaces a folder with a copy of another, as `cp -a` would. Sockets can't be copied. */
 export function copyFolder(from: string, to: string): void {
@@ -114,7 +114,7 @@ export class Store implements AsyncDisposable {
    */
   async until(problem: () => Promise<string | undefined> | string | undefined): Promise<void> {
     const giveUpAt = performance.now() + PATIENCE_MS;
-    for (; ; await sleep(LOOK_EVERY_MS)) {
+    for (; ; await sleep(POLL_MS)) {
       this.#options.signal.throwIfAborted();
       if (this.#refusal !== undefined) throw new Refusal(this.#refusal);
       const found = await problem();
@@ -168,8 +168,8 @@ export class Store implements AsyncDisposable {
         this.#ports.set(id, port);
         this.#up.add(id);
       },
-      died: (id, ending) => {
-        if (ending.signal !== 'SIGKILL') note(`${id} stopped: ${describeProcessExit(ending)}`);
+      died: (id, exit) => {
+        if (exit.signal !== 'SIGKILL') note(`${id} stopped: ${describeProcessExit(exit)}`);
         this.#failed.add(id);
         for (const each of [this.#pids, this.#ports, this.#up]) each.delete(id);
       },

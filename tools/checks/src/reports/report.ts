@@ -65,8 +65,8 @@ export async function reportOn(subject: Subject, children: Children, stored?: Ta
     sentence: describeFailure(failure).summary,
   };
   const { explanation } = failure.verdict;
-  const ids = [failure.verdict, explanation, ...(explanation?.details ?? [])].flatMap((told) =>
-    idsIn(told?.phrase ?? []),
+  const ids = [failure.verdict, explanation, ...(explanation?.details ?? [])].flatMap((sentence) =>
+    idsIn(sentence?.phrase ?? []),
   );
   const lines = changed.map(({ file, line }) => `${file}:${line}`);
   return {

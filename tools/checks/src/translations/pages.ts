@@ -75,15 +75,15 @@ function differences(name: string, wanted: readonly Section[], found: readonly S
     const original = wanted[i]?.features ?? new Map<string, string[]>();
     return [...new Set([...original.keys(), ...section.features.keys()])].flatMap((kind) => {
       const [lacks, adds] = surplus(original.get(kind) ?? [], section.features.get(kind) ?? []);
-      const said = [
+      const messages = [
         ...(lacks.length === 0 ? [] : [`lacks ${lacks.join(', ')}`]),
         ...(adds.length === 0 ? [] : [`has extra ${adds.join(', ')}`]),
       ];
       const title = wanted[i]?.title ?? '';
-      return said.length === 0
+      return messages.length === 0
         ? []
         : [
-            `${name}:${section.line}  Check the ${kind} in "${title}": the translation ${said.join(' and ')}.`,
+            `${name}:${section.line}  Check the ${kind} in "${title}": the translation ${messages.join(' and ')}.`,
           ];
     });
   });

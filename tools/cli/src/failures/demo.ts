@@ -133,7 +133,7 @@ function showOperations(given: Io, { trace = [], states = [], seed }: Row): void
   for (const line of drawOperations(trace, states, {
     columns: widthOf(io),
     ascii: io.ascii,
-    say: (text) => localize(io, text),
+    translate: (text) => localize(io, text),
   }))
     io.out(line);
 }

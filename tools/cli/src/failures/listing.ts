@@ -49,7 +49,7 @@ export interface ListingOptions {
 
 /** Returns an {@link Io} whose texts have the short names of a run's values. */
 export function withNames(io: Io, seed: string): Io {
-  return { ...io, say: (text) => withShortNames(localize(io, text), seed) };
+  return { ...io, translate: (text) => withShortNames(localize(io, text), seed) };
 }
 
 /** Prints the end of a run, with a legend. */
@@ -78,12 +78,12 @@ function linesOf(io: Io, events: readonly TraceEvent[], options: ListingOptions)
 }
 
 /** Returns the width, colours and language for this terminal. */
-function styleFor(io: Io): Pick<TimelineOptions, 'width' | 'ascii' | 'paint' | 'say'> {
+function styleFor(io: Io): Pick<TimelineOptions, 'width' | 'ascii' | 'paint' | 'translate'> {
   return {
     width: rowColumns(io),
     ascii: io.ascii,
     paint: painter(io),
-    say: ({ text, phrase }) => localize(io, withPhrase(text, phrase)),
+    translate: ({ text, phrase }) => localize(io, withPhrase(text, phrase)),
   };
 }
 

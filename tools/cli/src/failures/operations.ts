@@ -21,7 +21,7 @@ export interface Canvas {
   readonly columns: number;
   readonly ascii: boolean;
   /** Translates a label, and gives its values the names that reports use. */
-  readonly say: (text: Text) => string;
+  readonly translate: (text: Text) => string;
 }
 
 const LABEL_SHARE = 0.45;
@@ -36,10 +36,10 @@ const DURATION = 9;
 export function drawOperations(
   trace: readonly TraceEvent[],
   states: readonly StateChange[],
-  { columns, ascii, say }: Canvas,
+  { columns, ascii, translate }: Canvas,
 ): string[] {
   const spans = [...cutsOf(trace), ...operationsOf(trace, states)].sort((a, b) => a.fromUs - b.fromUs);
-  const labels = spans.map(({ who, what }) => `${who}  ${say(what)}`.trimStart());
+  const labels = spans.map(({ who, what }) => `${who}  ${translate(what)}`.trimStart());
   const labelWidth = Math.min(Math.max(...labels.map(displayWidth)), Math.floor(columns * LABEL_SHARE));
   const width = columns - labelWidth - 2 * INDENT.length - DURATION;
   const moments = [...new Set(spans.flatMap(({ fromUs, toUs = Infinity }) => [fromUs, toUs]))].sort(

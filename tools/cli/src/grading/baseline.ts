@@ -98,11 +98,11 @@ async function submissionsIn(
 }
 
 async function codeOf(
-  handin: Parameters<typeof engine.readSubmission>[0],
+  location: Parameters<typeof engine.readSubmission>[0],
   lab: LabInfo,
   labs: readonly LabInfo[],
 ): Promise<Files> {
-  const read = await engine.readSubmission(handin);
+  const read = await engine.readSubmission(location);
   return read.ok ? ownCode(lab, labs, read.sources) : new Map();
 }
 

@@ -4,7 +4,7 @@ import type { Io } from '../terminal/io.ts';
 
 /** Returns the language options for the grader's pages. Empty for English. */
 export function pageLanguageOptions(io: Io): { readonly localizer?: PageLocalizer } {
-  const { page, say } = io;
-  if (page === undefined || say === undefined) return {};
-  return { localizer: { tag: page.tag, say, sayRun: (view) => inLanguage(io, view) } };
+  const { page, translate } = io;
+  if (page === undefined || translate === undefined) return {};
+  return { localizer: { tag: page.tag, translate, localizeRun: (view) => inLanguage(io, view) } };
 }

@@ -20,12 +20,12 @@ export interface BackendOptions extends QueueOptions {
 
 /** Calls `grade` with the local engine, or with one that sends the runs to a queue. */
 export async function withGradingBackend<T>(
-  where: BackendOptions,
+  backend: BackendOptions,
   labs: readonly LabInfo[],
   onNote: (note: Text) => void,
   grade: (...where: GradingBackend) => Promise<T>,
 ): Promise<T> {
-  const { queue, jobs } = where;
+  const { queue, jobs } = backend;
   if (queue === undefined) {
     refuseWildcardCache();
     const here = jobs ?? defaultJobs();
@@ -34,7 +34,7 @@ export async function withGradingBackend<T>(
   // The Redis client is large, so load it only when it's needed.
   const { queuedEngine } = await import('@lockstep/queue');
   const queued = await withQueueErrors(() =>
-    queuedEngine(engine, { url: withPassword(queue, where), labs, onNote }),
+    queuedEngine(engine, { url: withPassword(queue, backend), labs, onNote }),
   );
   const watchJobs = (onChange: (jobs: number) => void): void => queued.watchJobs(onChange);
   const walls = (): readonly string[] => queued.walls();

@@ -15,13 +15,13 @@ export function withoutComments(source: string): string {
   return source.replace(COMMENT, '');
 }
 
-/** Translates the comments in source code. `say` gets each comment as one line, and may return several lines. */
-export function withComments(source: string, say: (text: string) => string): string {
+/** Translates the comments in source code. `translate` gets each comment as one line, and may return several lines. */
+export function withComments(source: string, translate: (text: string) => string): string {
   return source.replace(COMMENT, (comment: string, indent: string) => {
     const [start = ''] = /\/\/|\/\*\*?/.exec(comment) ?? [];
     const text = comment.replace(/\*\/$/, '').replace(/^ *(\/\/|\/\*\*?|\*)/gm, '');
     const english = text.trim().replace(/\s*\n\s*/g, ' ');
-    const translated = say(english);
+    const translated = translate(english);
     if (translated === english) return comment;
     const lines = translated.split('\n').flatMap((line) => wrapLine(line, COLUMNS - `${indent} * `.length));
     if (start === '//') return lines.map((line) => `${indent}// ${line}`).join('\n');

@@ -22,6 +22,8 @@ export function readWorkedComments(labFolder: string, language: Language): Map<s
 /** Translates the comments in a version of a lab's worked solution, including those that came with the starter. */
 export function translatedWork(labFolder: string, language: Language, files: Files): Files {
   const [comments, io] = [readWorkedComments(labFolder, language), localizerFor(language)];
-  const say = (text: string): string => comments.get(text) ?? localize(io, text);
-  return Object.fromEntries(Object.entries(files).map(([path, source]) => [path, withComments(source, say)]));
+  const translate = (text: string): string => comments.get(text) ?? localize(io, text);
+  return Object.fromEntries(
+    Object.entries(files).map(([path, source]) => [path, withComments(source, translate)]),
+  );
 }

@@ -18,16 +18,16 @@ export function inLanguage(io: Localizer, view: RunView): RunView {
   const { page } = io;
   if (page === undefined) return view;
   const { test, failure, trace, states, phrases, why, notes, commands, links = [] } = view;
-  const say = (text: string): string => localize(io, text);
+  const translate = (text: string): string => localize(io, text);
   const all = new Phrases(phrases);
   const known = all.entries([...shownTexts(trace, states, why), ...textsOfFilm(view.film)]);
   return {
     ...view,
     language: { ...page, words: { ...wordsOf(io, known), ...page.words } },
-    test: { ...test, title: say(test.title), about: say(test.about) },
+    test: { ...test, title: translate(test.title), about: translate(test.about) },
     ...(failure && { failure: { ...failure, report: reportIn(io, failure) } }),
     notes: notes.map((note) => localize(io, all.of(note))),
-    commands: commands.map(({ name, command }) => ({ name: say(name), command })),
-    links: links.map(({ text, href }) => ({ text: say(text), href })),
+    commands: commands.map(({ name, command }) => ({ name: translate(name), command })),
+    links: links.map(({ text, href }) => ({ text: translate(text), href })),
   };
 }

@@ -28,7 +28,10 @@ export function lessonWords(language: Language): Readonly<Record<string, string>
 /** Returns the functions that translate the output of commands and pages. */
 export function localizerFor(language: Language): Localizer {
   if (language === 'en') return {};
-  return { say: (text) => translate(text, language), page: { tag: language, words: pageWords(language) } };
+  return {
+    translate: (text) => translate(text, language),
+    page: { tag: language, words: pageWords(language) },
+  };
 }
 
 /**

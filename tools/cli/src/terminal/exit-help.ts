@@ -95,10 +95,10 @@ export function exitStatuses(command: Command): (readonly [status: number, meani
 }
 
 /** Returns the list of exit statuses that ends a command's `--help`. A group such as `mr` leaves it to its commands. */
-export function exitHelp(command: Command, say: (text: string) => string): string {
+export function exitHelp(command: Command, translate: (text: string) => string): string {
   if (command.parent !== null && command.commands.length > 0) return '';
   const lines = exitStatuses(command).map(
-    ([status, meaning]) => `  ${String(status).padEnd(3)}  ${say(meaning)}`,
+    ([status, meaning]) => `  ${String(status).padEnd(3)}  ${translate(meaning)}`,
   );
-  return ['', say('Exit status:'), ...lines].join('\n');
+  return ['', translate('Exit status:'), ...lines].join('\n');
 }

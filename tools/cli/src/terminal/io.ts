@@ -20,7 +20,7 @@ export interface Io {
   /** The terminal can't show line-drawing characters. */
   readonly ascii: boolean;
   /** Translates a text. Absent for English. */
-  readonly say?: (text: Text) => string;
+  readonly translate?: (text: Text) => string;
   /** The language of HTML pages. Absent for English. */
   readonly page?: PageLanguage;
   /** The `--lang` option to append to suggested commands. Empty if the terminal already uses that language. */
@@ -36,15 +36,15 @@ export interface Io {
 }
 
 /** The part of {@link Io} that sets the language. It is empty for English. */
-export type Localizer = Pick<Io, 'say' | 'page'>;
+export type Localizer = Pick<Io, 'translate' | 'page'>;
 
 /** Translates a text into the user's language. A text without a translation stays English. */
-export function localize({ say }: Pick<Io, 'say'>, text: Text): string {
-  return say === undefined ? String(text) : say(text);
+export function localize({ translate }: Pick<Io, 'translate'>, text: Text): string {
+  return translate === undefined ? String(text) : translate(text);
 }
 
 /** Translates the message of a failed run. */
-export function localizeVerdict(io: Pick<Io, 'say'>, { message, phrase }: StoredSentence): string {
+export function localizeVerdict(io: Pick<Io, 'translate'>, { message, phrase }: StoredSentence): string {
   return localize(io, withPhrase(message, phrase));
 }
 

@@ -119,7 +119,7 @@ export class Progress {
   #text(): string {
     const time = `${Math.floor((Date.now() - this.#startedAt) / 1000)} s`;
     if (this.#planned === 0) return `${this.#what} (${time})`;
-    const unit = this.#io.say === undefined ? ` ${this.#unit}` : '';
+    const unit = this.#io.translate === undefined ? ` ${this.#unit}` : '';
     const done = `${outOf(this.#io, this.#done, this.#planned)}${unit}, ${time}  ${this.#note}`.trimEnd();
     if (!this.#io.isLive) return `${localize(this.#io, msg`${this.#what}: `)}${done}`;
     const full = '█'.repeat(Math.round((BAR_COLUMNS * this.#done) / this.#planned));

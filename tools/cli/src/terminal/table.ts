@@ -52,11 +52,11 @@ export function formatPoints(points: number): string {
 
 /** Formats `3 of 5 tests`. Other languages get `3/5`, which needs no grammar. */
 export function outOf(
-  io: Pick<Io, 'say'>,
+  io: Pick<Io, 'translate'>,
   n: string | number,
   all: string | number,
   what: Text = '',
 ): string {
-  if (io.say === undefined) return `${n} of ${all}${what === '' ? '' : ` ${String(what)}`}`;
+  if (io.translate === undefined) return `${n} of ${all}${what === '' ? '' : ` ${String(what)}`}`;
   return `${what === '' ? '' : localize(io, msg`${what}: `)}${n}/${all}`;
 }

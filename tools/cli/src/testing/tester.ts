@@ -180,28 +180,28 @@ export class Tester {
       signal,
       options.step === undefined ? undefined : reported,
     );
-    let tested = await this.#runSuite(suite, checkTypes, signal);
+    let outcome = await this.#runSuite(suite, checkTypes, signal);
     // The watch moves on only with a tick, because the next watch finds its place by the ticks.
     if (
       options.advance === true &&
-      tested?.status === EXIT.ok &&
+      outcome?.status === EXIT.ok &&
       !hasUsualSeeds(suite.seeds) &&
       !signal.aborted
     ) {
       io.out(`\n${fitted(io, localize(io, 'A step needs seeds 1 to 5 for its tick, so those run now.'))}`);
       const usual = await this.#prepare(withUsualSeeds(options), signal);
-      tested = usual && (await this.#runSuite(usual, checkTypes, signal));
+      outcome = usual && (await this.#runSuite(usual, checkTypes, signal));
     }
-    if (tested === undefined) return EXIT.interrupted;
+    if (outcome === undefined) return EXIT.interrupted;
     this.#advisedStep = undefined;
     if (this.#failure === before) this.#failure = undefined;
-    const { status } = tested;
-    const isHeld = status === EXIT.ok && !(await confirmPass(io, tested, signal));
+    const { status } = outcome;
+    const isHeld = status === EXIT.ok && !(await confirmPass(io, outcome, signal));
     if (signal.reason === CODE_CHANGED) return EXIT.interrupted;
     if (status === EXIT.ok && !isHeld && options.seed === undefined) this.#passed = suite;
-    const start = tested.failures.length > 1 && tested.isExplained !== true ? tested : undefined;
+    const start = outcome.failures.length > 1 && outcome.isExplained !== true ? outcome : undefined;
     if (isHeld) showWatchedStep(io, options);
-    else await showEnd(io, [tested], tested.suite.range, signal, start);
+    else await showEnd(io, [outcome], outcome.suite.range, signal, start);
     noteIfReference(io, [suite.lab], options);
     await showTypeErrors(status === EXIT.failed);
     if (signal.aborted) return EXIT.interrupted;
@@ -227,14 +227,14 @@ export class Tester {
     const ran = await testOnce(io, { ...suite, keepers, recorder }, awaitRuns, signal);
     if (ran?.isExplained !== true) showCauses(io, ran?.failures ?? []);
     if (ran !== undefined) await explainFirst(io, ran, signal);
-    const tested = ran && (await withRaces(io, ran, signal, { keepers, built }));
-    if (tested === undefined || signal.reason === CODE_CHANGED) {
+    const outcome = ran && (await withRaces(io, ran, signal, { keepers, built }));
+    if (outcome === undefined || signal.reason === CODE_CHANGED) {
       if (this.request === undefined) suite.options.announce('The code changed; running again.');
       return undefined;
     }
     onReported();
-    showTotals(io, tested);
-    const whole = await withKnownFailures(io, tested, signal);
+    showTotals(io, outcome);
+    const whole = await withKnownFailures(io, outcome, signal);
     await recordTested(whole, signal);
     return whole;
   }

@@ -87,16 +87,16 @@ const GAP = '  ';
 
 /** Answers the user's keys until the watch ends. */
 export class WatchKeys {
-  readonly #watched: WatchContext;
+  readonly #context: WatchContext;
   readonly #hintsRead = new Map<string, number>();
   readonly #reading = new DisposableStack();
   /** The keys whose work isn't done yet. */
   readonly #busy = new Set<string>();
   #hasExplained = false;
 
-  constructor(watched: WatchContext, keyboard: Keyboard) {
-    const { io, watch } = watched;
-    this.#watched = { ...watched, io: aboveBar(io) };
+  constructor(context: WatchContext, keyboard: Keyboard) {
+    const { io, watch } = context;
+    this.#context = { ...context, io: aboveBar(io) };
     const onText = (text: string): void => void this.#answer(text).catch((error) => watch.fail(error));
     this.#reading.use(readKeys(keyboard, onText, () => watch.stop()));
     // The last run may take a moment to end, and the terminal is the user's again meanwhile.
@@ -135,14 +135,14 @@ export class WatchKeys {
 
   #explainOnce(): void {
     if (this.#hasExplained) return;
-    const { io } = this.#watched;
+    const { io } = this.#context;
     io.out(fitted(io, localize(io, 'Save a file, or press one of these keys:')));
     this.showLine();
     this.#hasExplained = true;
   }
 
   async #press(key: string): Promise<void> {
-    const { io, watch } = this.#watched;
+    const { io, watch } = this.#context;
     const offer = KEYS[key]?.(this.#now());
     if (offer === undefined || this.#busy.has(key) || watch.ending.aborted) return;
     if (typeof offer !== 'string' && offer.isControl === true) return offer.act();
@@ -157,10 +157,10 @@ export class WatchKeys {
   }
 
   #now(): Moment {
-    const { lab, impl, tester } = this.#watched;
+    const { lab, impl, tester } = this.#context;
     const step =
       tester.step ?? (storedRuns(lab, impl).length === 0 ? undefined : progressInFolder(lab, impl).next);
-    return { ...this.#watched, step, hintsRead: this.#hintsRead };
+    return { ...this.#context, step, hintsRead: this.#hintsRead };
   }
 }
 

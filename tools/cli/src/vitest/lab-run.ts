@@ -79,19 +79,19 @@ export class LabRun {
     const io = ioInto(lines, this.#target);
     const whole = await withPlainErrors(this.#target, async () => {
       // vitest lists the results itself, so the table goes nowhere.
-      const tested = await testOnce(
+      const outcome = await testOnce(
         ioInto([], this.#target),
         suite,
         runsOf(suite, this.#keepers, signal),
         signal,
       );
       signal.throwIfAborted();
-      if (tested === undefined) throw new Error(`${id} has no result`);
-      await this.#showFailure(io, tested, signal);
-      if (tested.failures.length === 0) lines.push(...describeUnexplained(io, tested.report.tests));
-      if (tested.rows.length === 0) showLostTests(io, suite.base.earlier);
-      await showUnimplementedLayer(io, tested);
-      return this.#repeatKnownFailures(io, id, tested, signal);
+      if (outcome === undefined) throw new Error(`${id} has no result`);
+      await this.#showFailure(io, outcome, signal);
+      if (outcome.failures.length === 0) lines.push(...describeUnexplained(io, outcome.report.tests));
+      if (outcome.rows.length === 0) showLostTests(io, suite.base.earlier);
+      await showUnimplementedLayer(io, outcome);
+      return this.#repeatKnownFailures(io, id, outcome, signal);
     });
     this.#finished.push(whole);
     const text = lines.join('\n').trim();
@@ -106,13 +106,13 @@ export class LabRun {
    * Recording is slow, so only the first failure gets a full report, as in `lockstep test`. The others get their
    * verdict, and the command that prints their report.
    */
-  async #showFailure(io: Io, tested: SuiteOutcome, signal: AbortSignal): Promise<void> {
-    const [written] = tested.failures;
+  async #showFailure(io: Io, outcome: SuiteOutcome, signal: AbortSignal): Promise<void> {
+    const [written] = outcome.failures;
     if (written === undefined) return;
     const { failure, ...places } = written;
     if (this.#hasRecorded) return showFailure(io, failure, places);
     this.#hasRecorded = true;
-    await explainFirst(io, tested, signal);
+    await explainFirst(io, outcome, signal);
   }
 
   /**
@@ -127,14 +127,14 @@ export class LabRun {
   async #repeatKnownFailures(
     io: Io,
     id: string,
-    tested: SuiteOutcome,
+    outcome: SuiteOutcome,
     signal: AbortSignal,
   ): Promise<SuiteOutcome> {
     const notice = localize(io, msg`${id} failed before, so Lockstep tries more seeds to check your fix.`);
     const timer = setTimeout(() => process.stdout.write(`${notice}\n`), NOTICE_AFTER_MS);
     const beganMs = performance.now();
     try {
-      return await withKnownFailures(io, tested, signal, this.#checkMsLeft);
+      return await withKnownFailures(io, outcome, signal, this.#checkMsLeft);
     } finally {
       clearTimeout(timer);
       this.#checkMsLeft = Math.max(0, this.#checkMsLeft - (performance.now() - beganMs));
@@ -148,9 +148,9 @@ export class LabRun {
     if (this.#isCancelled || this.#finished.length === 0) return;
     const { loaded, seeds } = this.#suite;
     const tests = this.#finished.flatMap(({ suite }) => suite.tests);
-    const rows: Row[] = this.#finished.flatMap((tested) => tested.rows);
+    const rows: Row[] = this.#finished.flatMap((outcome) => outcome.rows);
     const report = makeReport(loaded, tests, seeds, rows);
-    const knownFailures = this.#finished.flatMap((tested) => tested.report.knownFailures ?? []);
+    const knownFailures = this.#finished.flatMap((outcome) => outcome.report.knownFailures ?? []);
     const { signal } = new AbortController();
     await recordTested({ suite: this.#suite, rows, report: { ...report, knownFailures } }, signal);
 

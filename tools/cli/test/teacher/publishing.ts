@@ -124,12 +124,12 @@ export class Publishing {
     }
   }
 
-  #expectStudentsView(said: string): void {
+  #expectStudentsView(text: string): void {
     const edition = this.#edition();
     const released = LABS.filter((lab) => this.#released.has(lab));
     expect(
       LABS.filter((lab) => edition.has(handoutOf(lab))),
-      said,
+      text,
     ).toEqual(released);
     for (const top of ['labs', 'work'])
       expect(LABS.filter((lab) => existsSync(this.#desk.in('course', top, lab)))).toEqual(released);
@@ -163,7 +163,7 @@ export class Publishing {
         if (!isDropped && !this.#conflicted.has(lab))
           expect(unmarked(line), handout).toContain(values[i] ?? '');
       }
-      expect(said.includes(`${handoutOf(lab)}.conflict shows`)).toBe(
+      expect(text.includes(`${handoutOf(lab)}.conflict shows`)).toBe(
         this.#read(`${handoutOf(lab)}.conflict`) !== undefined,
       );
     }

@@ -54,17 +54,17 @@ export interface Dispute {
 /** Judges one server's disputes by what its peers have reported. */
 export class DisputeResolver {
   readonly #peers: readonly NodeId[];
-  readonly #meetings: PeerReports;
+  readonly #reports: PeerReports;
 
-  constructor(peers: readonly NodeId[], meetings: PeerReports) {
+  constructor(peers: readonly NodeId[], reports: PeerReports) {
     this.#peers = peers;
-    this.#meetings = meetings;
+    this.#reports = reports;
   }
 
   /** True if a majority shows that this peer comes from another cluster or clone. */
   isStranger(peer: NodeId): boolean {
     const relations = [
-      this.#meetings.get(peer)?.relation,
+      this.#reports.get(peer)?.relation,
       ...this.#allies().map((ally) => this.#relation(ally, peer)),
     ];
     const against = relations.filter((relation) => relation !== undefined && relation !== 'fits');
@@ -74,13 +74,13 @@ export class DisputeResolver {
   /** Returns the dispute with all peers but the strangers, if there is one. */
   dispute(strangers: readonly NodeId[]): Dispute | undefined {
     const others = this.#peers.filter((peer) => !strangers.includes(peer));
-    const behind = others.filter((peer) => this.#meetings.get(peer)?.relation === 'behind');
-    const forked = others.filter((peer) => this.#meetings.get(peer)?.relation === 'forked');
+    const behind = others.filter((peer) => this.#reports.get(peer)?.relation === 'behind');
+    const forked = others.filter((peer) => this.#reports.get(peer)?.relation === 'forked');
     const opponents = [...behind, ...forked];
     if (opponents.length === 0) return undefined;
-    const jurors = [...this.#allies(), ...opponents.filter((peer) => this.#hasSay(peer))];
+    const jurors = [...this.#allies(), ...opponents.filter((peer) => this.#hasVote(peer))];
     const isAwaited = (peer: NodeId): boolean =>
-      this.#meetings.get(peer)?.boot === undefined ||
+      this.#reports.get(peer)?.boot === undefined ||
       jurors.some((juror) => juror !== peer && this.#relation(juror, peer) === undefined);
     return { behind, forked, awaited: this.#peers.filter(isAwaited) };
   }
@@ -89,7 +89,7 @@ export class DisputeResolver {
   disputeOfMovedIn(): Dispute | undefined {
     const dispute = this.dispute([]);
     if (dispute !== undefined && dispute.forked.length > 0) return { ...dispute, isMovedIn: true };
-    const awaited = this.#peers.filter((peer) => !this.#meetings.has(peer));
+    const awaited = this.#peers.filter((peer) => !this.#reports.has(peer));
     if (awaited.length === 0) return undefined;
     return { behind: dispute?.behind ?? [], forked: [], awaited, isMovedIn: true };
   }
@@ -99,24 +99,24 @@ export class DisputeResolver {
     if (forked.length > 0) return undefined;
     return behind.find((witness) => {
       const backers = this.#peers.filter(
-        (peer) => this.#hasSay(peer) && this.#relation(witness, peer) === 'fits',
+        (peer) => this.#hasVote(peer) && this.#relation(witness, peer) === 'fits',
       );
       return this.#isMajority(backers.length + 1);
     });
   }
 
   #allies(): NodeId[] {
-    return this.#peers.filter((peer) => this.#hasSay(peer) && this.#meetings.get(peer)?.relation === 'fits');
+    return this.#peers.filter((peer) => this.#hasVote(peer) && this.#reports.get(peer)?.relation === 'fits');
   }
 
-  #hasSay(peer: NodeId): boolean {
-    return this.#meetings.get(peer)?.views !== undefined;
+  #hasVote(peer: NodeId): boolean {
+    return this.#reports.get(peer)?.views !== undefined;
   }
 
   /** Returns how one peer relates to another, if it has met the same boot of it as this server has. */
   #relation(from: NodeId, to: NodeId): Relation | undefined {
-    const view = this.#meetings.get(from)?.views?.[to];
-    const boot = this.#meetings.get(to)?.boot;
+    const view = this.#reports.get(from)?.views?.[to];
+    const boot = this.#reports.get(to)?.boot;
     return boot !== undefined && view?.boot === boot ? view.relation : undefined;
   }
 

@@ -35,7 +35,7 @@ async function isFirstDisk(roster: Roster, { peers, mayFound, report }: JoinOpti
   for (; ; await clock.sleep(ASK_AGAIN_MS)) {
     // Wait for every call, because empty disks accept each other sooner than a survivor may object.
     const answers = await greetAll(roster, peers, () => ({}));
-    const heard = [...answers.values()].filter((answer) => answer !== undefined);
+    const heard = [...answers.values()].filter((state) => state !== undefined);
     if (heard.some(({ disks, state }) => disks[id] !== roster.own || state === 'lost')) return false;
     if (2 * heard.length + (mayFound ? 1 : 0) > peers.length || peers.length === 0) return true;
     report({ step: 'answer', servers: peers.filter((peer) => answers.get(peer) === undefined) });
@@ -71,7 +71,7 @@ async function rejoin(roster: Roster, { peers, report }: JoinOptions): Promise<v
       report(obstacle ?? { step: 'agreement' });
       continue;
     }
-    const logs = [...answers.values()].flatMap((answer) => answer?.log ?? []);
+    const logs = [...answers.values()].flatMap((state) => state?.log ?? []);
     if (agreed?.list !== list) agreed = { list, lastTerm: Math.max(...logs.map(({ term }) => term)) };
     const { lastTerm } = agreed;
     if (logs.every(({ appliedTerm }) => appliedTerm > lastTerm)) break;
@@ -82,27 +82,27 @@ async function rejoin(roster: Roster, { peers, report }: JoinOptions): Promise<v
 }
 
 function obstacleIn({ host, setup }: Roster, answers: Answers): Recovery | undefined {
-  for (const [peer, answer] of answers)
-    if (answer?.state === 'member' && answer.setup !== setup)
+  for (const [peer, state] of answers)
+    if (state?.state === 'member' && state.setup !== setup)
       throw new ClusterRefused(
-        msg`${peer} runs ${answer.setup}, but ${host.id} would run ${setup}. Start it in a new folder, with
+        msg`${peer} runs ${state.setup}, but ${host.id} would run ${setup}. Start it in a new folder, with
             the same options as the others.`,
       );
-  const those = (is: (answer: ServerState | undefined) => boolean): NodeId[] =>
-    [...answers].filter(([, answer]) => is(answer)).map(([peer]) => peer);
-  const empty = [host.id, ...those((answer) => answer?.state === 'lost' || answer?.state === 'new')];
+  const those = (is: (state: ServerState | undefined) => boolean): NodeId[] =>
+    [...answers].filter(([, state]) => is(state)).map(([peer]) => peer);
+  const empty = [host.id, ...those((state) => state?.state === 'lost' || state?.state === 'new')];
   if (2 * empty.length > answers.size) return { step: 'majority', servers: empty };
-  const silent = those((answer) => answer?.log === undefined && answer?.state !== 'lost');
+  const silent = those((state) => state?.log === undefined && state?.state !== 'lost');
   return silent.length > 0 ? { step: 'answer', servers: silent } : undefined;
 }
 
 /** Greets a peer until it accepts or rejects this disk. The word of a replaced disk doesn't count. */
 async function introduce(roster: Roster, peer: NodeId, { shutOut }: JoinOptions): Promise<void> {
   for (; ; await roster.host.clock.sleep(ASK_AGAIN_MS)) {
-    const answer = await roster.greet(peer);
-    if (answer === undefined || answer.disks[peer] !== roster.disks.get(peer)) continue;
-    if (answer.disks[roster.host.id] === roster.own) return;
-    if (isUndisputed(answer)) return shutOut(peer);
+    const state = await roster.greet(peer);
+    if (state === undefined || state.disks[peer] !== roster.disks.get(peer)) continue;
+    if (state.disks[roster.host.id] === roster.own) return;
+    if (isUndisputed(state)) return shutOut(peer);
   }
 }
 

@@ -102,31 +102,31 @@ class Exchange {
     const roster = this.#roster;
     const mayShow = this.#covered.has(peer) && this.#meetings.get(peer)?.relation === 'fits';
     const before = this.#seenBy.get(peer);
-    const answer = await roster.greet(peer, {}, mayShow ? before : undefined);
-    if (answer === undefined || this.#isOutdated) return false;
-    const seen = { count: answer.seenMark ?? 0, boot: answer.seenBoot };
-    const relation = this.#relationTo(peer, answer, seen);
+    const state = await roster.greet(peer, {}, mayShow ? before : undefined);
+    if (state === undefined || this.#isOutdated) return false;
+    const seen = { count: state.seenMark ?? 0, boot: state.seenBoot };
+    const relation = this.#relationTo(peer, state, seen);
     if (seen.count !== before?.count || seen.boot !== before.boot) this.#strangers.delete(peer);
     this.#seenBy.set(peer, seen);
-    const views = answer.state === 'member' ? answer.views : undefined;
-    this.#meetings.set(peer, { relation, boot: answer.boot, views });
-    roster.views.set(peer, { relation, boot: answer.boot });
+    const views = state.state === 'member' ? state.views : undefined;
+    this.#meetings.set(peer, { relation, boot: state.boot, views });
+    roster.views.set(peer, { relation, boot: state.boot });
     if (relation !== 'fits') this.#checked.delete(peer);
     else if (mayShow && seen.count === roster.markFor(peer)) this.#checked.add(peer);
     this.#judge();
     return relation === 'fits';
   }
 
-  #relationTo(peer: NodeId, answer: ServerState, seen: Mark): Relation {
+  #relationTo(peer: NodeId, state: ServerState, seen: Mark): Relation {
     const roster = this.#roster;
-    const isAccepted = answer.disks[roster.host.id] === roster.own;
+    const isAccepted = state.disks[roster.host.id] === roster.own;
     const isBehind = isAccepted && !roster.hasMark(peer, seen);
-    const isSameDisk = isAccepted && answer.disks[peer] === roster.disks.get(peer);
+    const isSameDisk = isAccepted && state.disks[peer] === roster.disks.get(peer);
     // A witness that has lost its disk, or is on another one, doesn't take back what it has seen.
-    if (this.#behind.includes(peer) && !(isSameDisk && answer.state === 'member')) return 'behind';
-    const isRelated = [...roster.disks].some(([server, disk]) => answer.disks[server] === disk);
-    if (!isRelated && answer.state === 'member') return 'forked';
-    const isPeerBehind = isSameDisk ? answer.lacksMark === true : roster.hasRetired(peer, answer.disks[peer]);
+    if (this.#behind.includes(peer) && !(isSameDisk && state.state === 'member')) return 'behind';
+    const isRelated = [...roster.disks].some(([server, disk]) => state.disks[server] === disk);
+    if (!isRelated && state.state === 'member') return 'forked';
+    const isPeerBehind = isSameDisk ? state.lacksMark === true : roster.hasRetired(peer, state.disks[peer]);
     if (isBehind) return isPeerBehind ? 'forked' : 'behind';
     return isSameDisk && !isPeerBehind ? 'fits' : 'ahead';
   }
@@ -134,13 +134,13 @@ class Exchange {
   #judge(): void {
     const { peers, copies } = this.#options;
     const { checkedBy } = this.#roster;
-    const jury = new DisputeResolver(peers, this.#meetings);
-    const objection = this.#isMovedIn ? jury.disputeOfMovedIn() : undefined;
+    const resolver = new DisputeResolver(peers, this.#meetings);
+    const objection = this.#isMovedIn ? resolver.disputeOfMovedIn() : undefined;
     if (this.#isMovedIn && objection === undefined) copies.adopt?.();
     this.#isMovedIn = objection !== undefined;
-    for (const peer of peers) if (!this.#isMovedIn && jury.isStranger(peer)) this.#strangers.add(peer);
+    for (const peer of peers) if (!this.#isMovedIn && resolver.isStranger(peer)) this.#strangers.add(peer);
     const strangers = peers.filter((peer) => this.#strangers.has(peer));
-    const dispute = objection ?? jury.dispute(strangers);
+    const dispute = objection ?? resolver.dispute(strangers);
     this.#roster.isPaused = dispute !== undefined;
     checkedBy.clear();
     if (dispute === undefined) for (const peer of this.#checked) checkedBy.add(peer);
@@ -149,7 +149,7 @@ class Exchange {
     if (behind.join() !== this.#behind.join()) copies.storeBehind(behind);
     this.#behind = behind;
 
-    const witness = dispute && jury.witnessIn(dispute);
+    const witness = dispute && resolver.witnessIn(dispute);
     if (witness !== undefined) {
       this.#isOutdated = true;
       copies.outdated(witness);

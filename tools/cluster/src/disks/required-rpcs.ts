@@ -45,9 +45,9 @@ export async function refuseIncompletePeers(roster: Roster, options: RequiredRpc
 async function callRequiredRpcs(roster: Roster, peer: NodeId, pollingLog: Host | undefined): Promise<void> {
   const { host, own, setup } = roster;
   const within = { timeoutMs: CHECK_EVERY_MS };
-  const answer = await host.peer<DisksRpc>(peer).greet({ disk: own }, within);
+  const state = await host.peer<DisksRpc>(peer).greet({ disk: own }, within);
   // The peer's fence would reject the poll of a disk that it doesn't accept, and another log has other RPCs.
-  if (pollingLog === undefined || answer.disks[host.id] !== own || answer.setup !== setup) return;
+  if (pollingLog === undefined || state.disks[host.id] !== own || state.setup !== setup) return;
   const emptyLog = { lastLogIndex: 0, lastLogTerm: 0 };
-  await pollingLog.peer<FencedPollRpc>(peer)[POLL]([own, answer.disks[peer], emptyLog], within);
+  await pollingLog.peer<FencedPollRpc>(peer)[POLL]([own, state.disks[peer], emptyLog], within);
 }

@@ -197,24 +197,24 @@ export class Roster {
    *
    * @param after shows the peer the mark that this boot has raised, as the successor of this one.
    */
-  async greet(id: NodeId, demand: DiskRecoveryRequest = {}, after?: Mark): Promise<ServerState | undefined> {
+  async greet(id: NodeId, request: DiskRecoveryRequest = {}, after?: Mark): Promise<ServerState | undefined> {
     const peer = this.host.peer<DisksRpc>(id);
     const before = this.disks.get(id);
     const shown = after && { mark: this.markFor(id), boot: this.#boot, after };
-    const greeting = { ...demand, ...shown, disk: this.own, seen: this.#seenOf(before ?? '') };
-    const answer = await peer.greet(greeting).catch(() => undefined);
-    const disk = answer?.disks[id];
-    if (answer === undefined || disk === undefined) return undefined;
+    const greeting = { ...request, ...shown, disk: this.own, seen: this.#seenOf(before ?? '') };
+    const state = await peer.greet(greeting).catch(() => undefined);
+    const disk = state?.disks[id];
+    if (state === undefined || disk === undefined) return undefined;
     // A lost server may have recorded a peer's replaced disk, so a later answer overwrites that record.
     this.#accept(id, disk, this.#state === 'lost' ? before : undefined);
-    return answer;
+    return state;
   }
 
-  async #answer(from: NodeId, greeting: DiskHandshake): Promise<ServerState> {
-    const { disk, seen, replaces, lastTerm } = greeting;
+  async #answer(from: NodeId, handshake: DiskHandshake): Promise<ServerState> {
+    const { disk, seen, replaces, lastTerm } = handshake;
     this.#accept(from, disk, replaces);
     const lacksMark = seen !== undefined && !this.hasMark(from, seen);
-    if (!lacksMark && disk === this.disks.get(from)) this.#noteMark(greeting);
+    if (!lacksMark && disk === this.disks.get(from)) this.#noteMark(handshake);
     const { count: seenMark, boot: seenBoot } = this.#seenOf(disk);
     const now = this.host.clock.now();
     const isDue = now > this.#silence.since + SILENT_EVERY_MS;

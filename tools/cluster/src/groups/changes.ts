@@ -6,7 +6,7 @@ import { configure } from './configure.ts';
 import { readMembership, runningGroups, writeMembership, type Membership } from './membership.ts';
 import type { Shards } from './shards.ts';
 
-const LOOK_EVERY_MS = 100;
+const POLL_MS = 100;
 
 /**
  * After the shards have arrived, the groups may still exchange acknowledgements. The contract doesn't show those, so a
@@ -23,7 +23,7 @@ export interface GroupChangesParts {
   readonly settings: FrontEndSettings;
   readonly sharding: Sharding;
   readonly shards: Shards;
-  readonly send: (news: ChildMessage) => void;
+  readonly send: (message: ChildMessage) => void;
 }
 
 /** Adds and removes the groups of a running store, one at a time. It uses only the lab's contract. */
@@ -55,7 +55,7 @@ export class GroupChanges {
       if (this.#membership.changing === undefined) await this.#configure();
       else void this.#finish();
     }
-    while (Object.keys((await shards.refresh()).groups).length === 0) await host.clock.sleep(LOOK_EVERY_MS);
+    while (Object.keys((await shards.refresh()).groups).length === 0) await host.clock.sleep(POLL_MS);
   }
 
   /** Runs `LOCKSTEP ADDGROUP`. */
@@ -112,9 +112,9 @@ export class GroupChanges {
     const { changing = 0, ...after } = this.#membership;
     const isJoining = after.members.includes(changing);
     void this.#announceMoves();
-    // A shard is unavailable while it moves, so don't send it to a group that is still starting. The second look
+    // A shard is unavailable while it moves, so don't send it to a group that is still starting. The second poll
     // gives the announcement time to arrive.
-    await this.#untilLed(LOOK_EVERY_MS);
+    await this.#untilLed(POLL_MS);
     await this.#configure();
     const leaving = isJoining ? [] : this.#select([changing]).flatMap(({ servers }) => servers);
     await shards.followMoves(leaving, (move) => send({ kind: 'shard', ...move }));
@@ -126,19 +126,15 @@ export class GroupChanges {
   /** Waits until every group has had a leader for this long. */
   async #untilLed(ms: number): Promise<void> {
     const { host } = this.#parts;
-    for (let ledMs = 0; ledMs <= ms; await host.clock.sleep(LOOK_EVERY_MS)) {
-      ledMs = (await this.#askLeaders()).includes(undefined) ? 0 : ledMs + LOOK_EVERY_MS;
+    for (let ledMs = 0; ledMs <= ms; await host.clock.sleep(POLL_MS)) {
+      ledMs = (await this.#askLeaders()).includes(undefined) ? 0 : ledMs + POLL_MS;
     }
   }
 
   /** Keeps sending the store's size to all servers until the change ends, because any of them may restart. */
   async #announceMoves(): Promise<void> {
     const change = this.#membership;
-    for (
-      let movingBytes = 0;
-      this.#membership === change;
-      await this.#parts.host.clock.sleep(LOOK_EVERY_MS)
-    ) {
+    for (let movingBytes = 0; this.#membership === change; await this.#parts.host.clock.sleep(POLL_MS)) {
       const leaders = await this.#askLeaders({ movingBytes });
       movingBytes = Math.max(
         movingBytes,

@@ -28,7 +28,7 @@ export class FrontEnd {
   readonly #maxClients: number;
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
-  readonly #pulse = new InputAgeTracker();
+  readonly #inputAge = new InputAgeTracker();
   #sessions = 0;
   /** The number of commands answered. */
   answered = 0;
@@ -59,7 +59,7 @@ export class FrontEnd {
   }
 
   async close(): Promise<void> {
-    this.#pulse.stop();
+    this.#inputAge.stop();
     for (const socket of this.#sockets) socket.destroy();
     await new Promise((resolve) => this.#server.close(resolve));
   }
@@ -96,7 +96,7 @@ export class FrontEnd {
       if (isIdle) deadline.suspend();
       const chunk = await inbox.next();
       if (chunk === undefined) return;
-      if (isIdle) deadline.restart(this.#pulse.earliestArrival);
+      if (isIdle) deadline.restart(this.#inputAge.earliestArrival);
       reader.push(chunk);
       for (;;) {
         reader.isTrusted = connection.isTrusted;

@@ -31,13 +31,13 @@ type Entries = ReadonlyMap<string, KvEntry | undefined>;
 export class MultiKeyExecutor {
   readonly #store: Transactions;
   readonly #admit: Admit;
-  readonly #turns: KeyLocks;
+  readonly #locks: KeyLocks;
 
   /** @param queues where batches take turns with this front end's other read-modify-writes. */
   constructor(store: Transactions, admit: Admit, queues: KeyQueues) {
     this.#store = store;
     this.#admit = admit;
-    this.#turns = new KeyLocks(queues, (batch) => this.#attempt(batch, MAX_STRING_BYTES));
+    this.#locks = new KeyLocks(queues, (batch) => this.#attempt(batch, MAX_STRING_BYTES));
   }
 
   /** Retries until the commands have taken effect. The store must be able to read values of any length. */
@@ -52,7 +52,7 @@ export class MultiKeyExecutor {
   /** Tries a batch once. Resolves with undefined if it had no effect, because of a conflict or long values. */
   attempt(batch: readonly SentStringCommand[]): Promise<readonly Reply[] | undefined> {
     const readsAndWrites = batch.some(isWrite) && executeWithoutReading(batch) === undefined;
-    return readsAndWrites ? this.#turns.attempt(batch) : this.#attempt(batch, MAX_STRING_BYTES);
+    return readsAndWrites ? this.#locks.attempt(batch) : this.#attempt(batch, MAX_STRING_BYTES);
   }
 
   async #attempt(

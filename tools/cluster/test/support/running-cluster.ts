@@ -62,10 +62,10 @@ export class RunningCluster {
     this.outcome.catch(() => this.#changed());
   }
 
-  /** Resolves once `look` returns a value. Rejects if the cluster stops first. */
-  async until<T>(look: () => T | undefined): Promise<T> {
+  /** Resolves once `poll` returns a value. Rejects if the cluster stops first. */
+  async until<T>(poll: () => T | undefined): Promise<T> {
     for (;;) {
-      const found = look();
+      const found = poll();
       if (found !== undefined) return found;
       const change = new Promise<undefined>((resolve) => (this.#changed = resolve));
       const { end } = (await Promise.race([change, this.outcome])) ?? {};
@@ -80,8 +80,8 @@ export class RunningCluster {
 
   /** Waits for a leader and an open port, and returns both. */
   ready(): Promise<Leader & { readonly port: number }> {
-    const look = (): Leader | undefined => (this.port === 0 ? undefined : this.leader);
-    return this.until(look).then((leader) => ({ ...leader, port: this.port }));
+    const poll = (): Leader | undefined => (this.port === 0 ? undefined : this.leader);
+    return this.until(poll).then((leader) => ({ ...leader, port: this.port }));
   }
 
   stop(): Promise<ClusterOutcome> {

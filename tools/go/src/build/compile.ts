@@ -98,8 +98,8 @@ async function compileNow(
 }
 
 /** Returns the folder of Go's cache. In bubblewrap, root can't write to a cache that the other user has filled. */
-export function buildCache(walls = sandboxLayers(), uid = process.getuid?.()): string {
-  return join(cacheFolderHere(), uid === 0 && !walls.includes('other-user') ? 'go-as-root' : 'go');
+export function buildCache(layers = sandboxLayers(), uid = process.getuid?.()): string {
+  return join(cacheFolderHere(), uid === 0 && !layers.includes('other-user') ? 'go-as-root' : 'go');
 }
 
 /** Writes files into a temporary folder, and creates the folders that they need. */

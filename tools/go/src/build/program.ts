@@ -36,20 +36,20 @@ export async function buildProgram(
 ): Promise<string> {
   const isForRaces = env.includes(RACE_VARIABLE);
   const workspace = withOverlay(sources, go);
-  const kept = new CachedProgram(workspace, go, isForRaces);
-  let program = kept.read();
+  const cached = new CachedProgram(workspace, go, isForRaces);
+  let program = cached.read();
   if (program === undefined) {
-    if (!kept.hasLibrary) announce?.(isForRaces ? FIRST_RACE_BUILD : FIRST_BUILD);
+    if (!cached.hasLibrary) announce?.(isForRaces ? FIRST_RACE_BUILD : FIRST_BUILD);
     const build = isForRaces ? compileForRaces : compileWithHooks;
     try {
       program = packModule(
         withMemoryLimit(await withoutDirectives(workspace, (marked) => build(marked, go)), MEMORY_MIB),
       );
     } catch (error) {
-      if (error instanceof UnbuildableError) kept.write();
+      if (error instanceof UnbuildableError) cached.write();
       throw error;
     }
-    kept.write(program);
+    cached.write(program);
   }
   if (announce && !isForRaces && !hasNativeOrder(unpackProgram(program).wasm)) announce(OTHER_ORDER);
   return [program, ...env].join('\0');

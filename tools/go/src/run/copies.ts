@@ -69,21 +69,21 @@ export function compare(
   name: string,
   old: Copy | undefined,
   now: Copy | undefined,
-  changed: ChangeListener,
+  onChange: ChangeListener,
 ): void {
   if (old === now) return;
   if (!old?.parts || !now?.parts || (now.text.startsWith('{') && now.text.length <= MAX_CHARACTERS)) {
-    if (old?.text !== now?.text) changed(name, old?.text, now?.text);
+    if (old?.text !== now?.text) onChange(name, old?.text, now?.text);
     return;
   }
-  if (old.length !== now.length) changed(`len(${name})`, String(old.length), String(now.length));
+  if (old.length !== now.length) onChange(`len(${name})`, String(old.length), String(now.length));
   for (const [suffix, part] of now.parts) {
     const before = old.parts.get(suffix);
     // A copy has only the end of a long slice.
     const isUnknown = !before && old.length !== undefined && Number(suffix.slice(1, -1)) < old.length;
-    if (!isUnknown) compare(name + suffix, before, part, changed);
+    if (!isUnknown) compare(name + suffix, before, part, onChange);
   }
   if (now.length !== undefined) return;
   for (const [suffix, { text }] of old.parts)
-    if (!now.parts.has(suffix)) changed(name + suffix, text, undefined);
+    if (!now.parts.has(suffix)) onChange(name + suffix, text, undefined);
 }

@@ -27,7 +27,7 @@ interface Field extends Variable {
 /** Shows the fields of a solution's struct. It only reads the instance's memory, so it can't change the run. */
 export class Fields {
   readonly #program: string;
-  readonly #show: FieldSetter;
+  readonly #setField: FieldSetter;
   #fields: readonly Field[] = [];
   /** The pointers that led to the fields. */
   #pointers: Reads | undefined;
@@ -36,9 +36,9 @@ export class Fields {
   #services: readonly number[][] = [];
   #struct: readonly [address: number, type: number] = [0, 0];
 
-  constructor(program: string, show: FieldSetter) {
+  constructor(program: string, setField: FieldSetter) {
     this.#program = program;
-    this.#show = show;
+    this.#setField = setField;
   }
 
   /** Sets the struct to show, and the services on top of it. Go never moves them. */
@@ -62,12 +62,12 @@ export class Fields {
     }
     if (before.length + after.length === 0) return;
     const [old, now] = [new Map(before), new Map(after)];
-    for (const name of old.keys()) if (!now.has(name)) this.#show(name, undefined);
-    for (const [name, text] of now) if (old.get(name) !== text) this.#show(name, text);
+    for (const name of old.keys()) if (!now.has(name)) this.#setField(name, undefined);
+    for (const [name, text] of now) if (old.get(name) !== text) this.#setField(name, text);
   }
 
   /** Reports what has changed since the last call. */
-  compare({ bytes, words }: Memory, changed: ChangeListener): void {
+  compare({ bytes, words }: Memory, onChange: ChangeListener): void {
     if (this.#struct[0] === 0) return;
     try {
       this.#followPointers(bytes, words);
@@ -75,7 +75,7 @@ export class Fields {
         const { name, at, layout, copy } = field;
         if (layout.Name === 'sync.Mutex' || (copy?.at === at && copy.reads.areUnchanged(words))) continue;
         field.copy = copyOf(new Values(bytes, symbolsOf(this.#program).layoutOf), words, field, copy);
-        if (copy !== undefined) compare(name, copy, field.copy, changed);
+        if (copy !== undefined) compare(name, copy, field.copy, onChange);
       }
     } catch {
       // As in `show`. An error here would end the program.

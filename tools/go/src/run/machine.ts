@@ -61,7 +61,7 @@ export interface GlobalHooks {
 export interface Owner {
   output(output: Output): void;
   /** Returns true if the program should call `GetState` before the step ends. */
-  wantsLook?(): boolean;
+  wantsPoll?(): boolean;
   /** A goroutine has passed a mark; see guest/bridge/marks.go. */
   readonly passed?: ((mark: number, goroutine: number) => void) | undefined;
   /** A goroutine has used a lock; see glue/locks-runtime.go. */
@@ -327,7 +327,7 @@ export class Machine {
       sizeInGob: (at: number, size: number) => this.#sizes.of(this.bytes.subarray(at, at + size)),
       goroutineOrder: () => this.#owner.newestFirstPercent ?? 100,
       callsOvertake: () => Number(this.#owner.callsOvertake === true),
-      wantsLook: () => (this.#owner.wantsLook?.() === true ? 1 : 0),
+      wantsLook: () => (this.#owner.wantsPoll?.() === true ? 1 : 0),
     };
   }
 

@@ -37,7 +37,7 @@ export interface Listener extends Pick<Owner, 'callsOvertake'> {
   /** Receives the lab's own outputs at once. Whatever other machines can notice must go through `hold`. */
   output?(output: Output): void;
   /** Called after each step, with the number of the call of `GetState` that is blocked, if any. */
-  stepped(blockedLook: number | undefined): void;
+  stepped(blockedPoll: number | undefined): void;
   crashed(error: string, frames: readonly string[]): void;
   /** Returns the scope for an RPC such as `Raft.RequestVote`. The default is the server's own `Host`. */
   hostFor?(method: string): Host;
@@ -56,8 +56,8 @@ export const CALL = { timeoutMs: 7000 };
 export const STUCK_MS = 5000;
 /** How long a call to an unknown name takes to fail. */
 const UNKNOWN_MS = 50;
-/** A step that only fires a timer and has no output rarely changes the status, so we look only this often. */
-const LOOK_NS = 50e6;
+/** A step that only fires a timer and has no output rarely changes the status, so we poll only this often. */
+const POLL_NS = 50e6;
 /** Each boot draws its `gapEvery` for guest/bridge/hooks.go. 0 means no pauses before `Lock`. */
 const GAP_EVERY = [0, 2, 2, 4];
 /** Most runs have Go's usual order, and so does seed 1. With several cores, the other orders happen too. */
@@ -111,9 +111,9 @@ export class GoServer {
   #durable = 0;
   #isWriting = false;
   #lastId = 0;
-  #lookAtNs = 0;
-  #looks = 0;
-  #isLooking = false;
+  #pollAtNs = 0;
+  #polls = 0;
+  #isPolling = false;
 
   constructor(program: string, host: Host, servers: readonly NodeId[], listener: Listener) {
     this.#host = host;
@@ -130,11 +130,11 @@ export class GoServer {
       isInTester: listener.isInTester,
       globals: listener.isInTester ? listener.shared.globals.join(host) : undefined,
       output: (output) => this.#output(output),
-      wantsLook: () => this.#wantsLook(),
+      wantsPoll: () => this.#wantsPoll(),
       crashed: (error, frames) => listener.crashed(error, frames),
       stepped: () => {
         this.#write();
-        listener.stepped(this.#isLooking ? this.#looks : undefined);
+        listener.stepped(this.#isPolling ? this.#polls : undefined);
       },
     });
   }
@@ -157,7 +157,7 @@ export class GoServer {
 
   /** See {@link Instance.send}. */
   send(input: Packet): void {
-    this.#lookAtNs = 0;
+    this.#pollAtNs = 0;
     this.#go.send(input);
   }
 
@@ -192,17 +192,17 @@ export class GoServer {
     return blockedGoroutines(this.#host.id, this.#go.stacks(), isStuck);
   }
 
-  #wantsLook(): boolean {
+  #wantsPoll(): boolean {
     const { nowNs } = this.#go.machine;
-    if (this.#isLooking || nowNs < this.#lookAtNs || this.#go.isStopped) return false;
-    this.#lookAtNs = nowNs + LOOK_NS;
-    this.#looks++;
-    return (this.#isLooking = true);
+    if (this.#isPolling || nowNs < this.#pollAtNs || this.#go.isStopped) return false;
+    this.#pollAtNs = nowNs + POLL_NS;
+    this.#polls++;
+    return (this.#isPolling = true);
   }
 
   #output(output: Output): void {
-    if (output.kind === 'status') this.#isLooking = false;
-    else this.#lookAtNs = 0;
+    if (output.kind === 'status') this.#isPolling = false;
+    else this.#pollAtNs = 0;
     switch (output.kind) {
       case 'call': {
         this.openCalls.add(output.id);

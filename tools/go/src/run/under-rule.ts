@@ -39,17 +39,17 @@ const BASICS_LIMIT_MS = 600_000;
 /** Applies a test's rule to the failures of its script. */
 export function withFailureRule<Driver, Script extends { readonly world: ScriptWorld<Driver> }>(
   test: Test<Script>,
-  examiner: RuleContext<Driver>,
+  context: RuleContext<Driver>,
 ): Test<Script> {
   const limitMs = test.timeLimitMs ?? DEFAULT_LIMIT_MS;
   async function examine(world: ScriptWorld<Driver>, plan: unknown, run: GoRun): Promise<void> {
-    run.isLenient = () => examiner.rules(test.id, run.year).use === 'safety';
+    run.isLenient = () => context.rules(test.id, run.year).use === 'safety';
     const limit = (): number =>
-      (run.isLenient?.() !== true && run.year.hasTimeLimit ? examiner.limitMs : undefined) ?? limitMs;
+      (run.isLenient?.() !== true && run.year.hasTimeLimit ? context.limitMs : undefined) ?? limitMs;
     let hasStalled = false;
     try {
       await stoppable(world, (own) =>
-        Promise.race([examiner.play(withAdvice(own, run), plan), supervise(own, run, limit)]),
+        Promise.race([context.play(withAdvice(own, run), plan), supervise(own, run, limit)]),
       );
     } catch (error) {
       if (!run.isLenient()) throw error;
@@ -57,22 +57,22 @@ export function withFailureRule<Driver, Script extends { readonly world: ScriptW
       hasStalled = true;
     }
     recordRemarks(world, run);
-    const rule = examiner.rules(test.id, run.year);
+    const rule = context.rules(test.id, run.year);
     if (rule.use === 'skipped') return;
     if (!hasStalled && (rule.needs !== 'snapshot' || run.hasCompacted)) return;
     world.note(say('basics', {}));
     await endFaults(world, run, rule.needs);
     delete run.isLenient;
-    await examiner.checkBasics(world, rule.needs);
+    await context.checkBasics(world, rule.needs);
   }
   return {
     ...test,
     budget: { ...test.budget, ...BUDGET },
     timeLimitMs: limitMs + BASICS_LIMIT_MS,
     run({ world }, plan) {
-      const run = examiner.current();
-      const isCourseTest = (): boolean => examiner.rules(test.id, run.year).use === 'counts';
-      const options = { isCourseTest, needsSilence: examiner.needsSilence };
+      const run = context.current();
+      const isCourseTest = (): boolean => context.rules(test.id, run.year).use === 'counts';
+      const options = { isCourseTest, needsSilence: context.needsSilence };
       return withKill(world, run, (own) => examine(own, plan, run), options).catch((error: unknown) => {
         throw withDiagnosis(error, world, run);
       });
@@ -171,8 +171,8 @@ async function endFaults(world: ScriptWorld, run: GoRun, needs: Capability): Pro
   if (needs === 'elect' || needs === 'commit') return;
   // A restart would hide a deadlock, so the watchdog gets its time first.
   for (const node of world.servers) {
-    const look = pendingGetStateOn(run, node);
-    await eventually(world, () => look.hasReturned() || !world.isUp(node) || run.failure, POLL_MS);
+    const poll = pendingGetStateOn(run, node);
+    await eventually(world, () => poll.hasReturned() || !world.isUp(node) || run.failure, POLL_MS);
   }
   // A restart ends any backlog of calls that the faults have caused. Code that saves nothing isn't ready for one.
   const hasSaved = run.servers.values().some(({ saved }) => saved.state !== '');

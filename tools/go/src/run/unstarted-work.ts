@@ -24,10 +24,10 @@ export function withoutSnapshots(run: GoRun, { violation }: EndedRun, test: stri
 export function withStubHints<Driver, Script, Seen extends Observation>(
   lab: Lab<Driver, Script, Seen>,
 ): Lab<Driver, Script, Seen> {
-  let blanks: readonly SkeletonStub[] = [];
+  let stubs: readonly SkeletonStub[] = [];
   const blankFor = (test: string): Sentence | undefined => {
-    const blank = blanks.find(({ tests }) => new RegExp(tests).test(test));
-    return blank && say('blank', { name: blank.name, place: blank.place });
+    const stub = stubs.find(({ tests }) => new RegExp(tests).test(test));
+    return stub && say('blank', { name: stub.name, place: stub.place });
   };
   const unbegun: UnstartedWorkFinder<never, never> = (world) => {
     const own = lab.traceHints?.unbegun?.(world);
@@ -50,7 +50,7 @@ export function withStubHints<Driver, Script, Seen extends Observation>(
       ...(lab.explainers ?? []),
     ],
     boot(context) {
-      blanks = (context.exports['blanks'] ?? []) as readonly SkeletonStub[];
+      stubs = (context.exports['blanks'] ?? []) as readonly SkeletonStub[];
       return lab.boot(context);
     },
   };

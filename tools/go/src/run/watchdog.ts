@@ -16,7 +16,7 @@ const ON_TIME_MS = 1;
 export class Watchdog {
   readonly #context: Context;
   readonly #run: GoRun;
-  #look: number | undefined;
+  #poll: number | undefined;
   #deadlock: Timer | undefined;
   #lastSize = 0;
   #lastSnapshot = '';
@@ -32,21 +32,21 @@ export class Watchdog {
     void endRun(this.#run, this.#context, withStack(violation, frames));
   }
 
-  /** @param blockedLook the number of the call of `GetState` that is blocked, if any. */
-  stepped(blockedLook: number | undefined): void {
+  /** @param blockedPoll the number of the call of `GetState` that is blocked, if any. */
+  stepped(blockedPoll: number | undefined): void {
     const { id } = this.#context.host;
     const { state, snapshot } = persistedStateOf(this.#run, id);
     if (state.length < this.#lastSize && snapshot !== '' && snapshot !== this.#lastSnapshot)
       this.#run.hasCompacted = true;
     this.#lastSize = state.length;
     this.#lastSnapshot = snapshot;
-    if (blockedLook === undefined) this.#run.blocked.delete(id);
-    else this.#run.blocked.set(id, blockedLook);
+    if (blockedPoll === undefined) this.#run.blocked.delete(id);
+    else this.#run.blocked.set(id, blockedPoll);
     // One call may return and the next one block in the same step. Each has its own deadline.
-    if (blockedLook === this.#look) return;
-    this.#look = blockedLook;
+    if (blockedPoll === this.#poll) return;
+    this.#poll = blockedPoll;
     this.#deadlock?.cancel();
-    this.#deadlock = blockedLook === undefined ? undefined : this.expect('no deadlock/GetState');
+    this.#deadlock = blockedPoll === undefined ? undefined : this.expect('no deadlock/GetState');
   }
 
   /** Reports a deadlock unless the timer is cancelled in time. */

@@ -14,28 +14,28 @@ export function isLabPackage(files: Files, folder: string): boolean {
 }
 
 /** If a folder has the package of a lab that isn't being tested, gives it what that lab's own build would. */
-export function addOtherLab(bench: BaseWorkspace, files: Files, folder: string): void {
+export function addOtherLab(base: BaseWorkspace, files: Files, folder: string): void {
   if (!isLabPackage(files, folder)) return;
-  addTester(bench, files, folder);
-  const ours = bench.files.get(PERSISTER) ?? '';
+  addTester(base, files, folder);
+  const ours = base.files.get(PERSISTER) ?? '';
   const theirs = files.get(posix.join(folder, '..', PERSISTER)) ?? '';
-  bench.files.set(PERSISTER, [ours, ...addedMethods(theirs, ours)].join('\n'));
+  base.files.set(PERSISTER, [ours, ...addedMethods(theirs, ours)].join('\n'));
 }
 
 /** Gives a compiled package the names that it may use from its tester's files. */
-export function addTester(bench: BaseWorkspace, files: Files, folder: string, more = ''): void {
+export function addTester(base: BaseWorkspace, files: Files, folder: string, more = ''): void {
   const texts = ownTexts(files, folder);
-  const place = bench.placeOf(folder);
+  const place = base.placeOf(folder);
   const clause = /^package (?!main\b)\w+/m.exec(texts.join('\n'))?.[0];
-  if (clause === undefined || !bench.files.keys().some((path) => posix.dirname(path) === place)) return;
+  if (clause === undefined || !base.files.keys().some((path) => posix.dirname(path) === place)) return;
   const declared = declaredNames(
-    filesIn(bench.files, place).flatMap(([path, text]) => (path.endsWith('/lockstep_tester.go') ? [] : text)),
+    filesIn(base.files, place).flatMap(([path, text]) => (path.endsWith('/lockstep_tester.go') ? [] : text)),
   );
-  const inside = bench
+  const inside = base
     .glue('inside.go')
     .replace(/(?<=^(?:var|const) )\w+/gm, (name) => (declared.has(name) ? '_' : name));
-  bench.files.set(`${place}/lockstep_tester.go`, inside.replace(/^.*/, clause));
-  if (more !== '') bench.files.set(`${place}/lockstep_private.go`, more.replace(/^.*/, clause));
+  base.files.set(`${place}/lockstep_tester.go`, inside.replace(/^.*/, clause));
+  if (more !== '') base.files.set(`${place}/lockstep_private.go`, more.replace(/^.*/, clause));
 }
 
 /** Makes the clerk's interface use the types of this package, instead of our `rpc`. */

@@ -27,7 +27,7 @@ export interface Solution {
   /** The folders in which MIT's tests run the code, by role. By default, a program's name stands for its `folder`. */
   readonly testFolders?: (year: Year) => Readonly<Record<string, string>>;
   /** Adds the main package, and whatever else the year's tester supplies. */
-  assemble(bench: BaseWorkspace, year: Year): void;
+  assemble(base: BaseWorkspace, year: Year): void;
   /** For a lab that covers several of MIT's. Each is compiled on its own, instead of this solution. */
   readonly programs?: (year: Year) => readonly LabProgram[];
 }

@@ -125,9 +125,9 @@ export function makeWorkspace(
       workspace.set(`${placeOf(folder)}/lockstep_borrowed.go`, source);
     }
   }
-  const bench: BaseWorkspace = { files: workspace, placeOf, glue, resolve: resolveAsIn };
-  solution.assemble(bench, options.year);
-  for (const folder of folders) if (!solution.withTester.includes(folder)) addOtherLab(bench, files, folder);
+  const base: BaseWorkspace = { files: workspace, placeOf, glue, resolve: resolveAsIn };
+  solution.assemble(base, options.year);
+  for (const folder of folders) if (!solution.withTester.includes(folder)) addOtherLab(base, files, folder);
   fitToYear(workspace, options.year);
   addManifests(workspace, languageVersion(files, solution.folder, options.year), options.minor);
   workspace.set(FLAGS, [...folders].flatMap((one) => languageFlag(files, one, solution, options)).join('\n'));

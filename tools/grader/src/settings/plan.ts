@@ -295,7 +295,7 @@ function planParts(
 ): PartInfo[] {
   const pointsOf = (test: TestInfo): number => lastMatchingValue(test.id, config.points) ?? test.points;
   const graded = parts.map((part) => ({ ...part, tests: part.tests.filter(isGraded) }));
-  // A moved test shares the later part's total, but stays listed in its own part, as it is at home.
+  // A moved test shares the later part's total, but stays listed in its own part, as it is locally.
   const payerOf = (test: TestInfo, own: PartInfo): string =>
     moved.find(({ id }) => id === test.id)?.part ?? own.id;
   const weigh = (test: TestInfo, payer: string): TestInfo => {

@@ -12,8 +12,8 @@ import { isManual, worthOf } from './override-worth.ts';
 import { isOutdated, isUnchanged, type OverrideState } from './situation.ts';
 
 /** Finds the overrides of a lab or of the total whose work has changed, or earns other points, as after an award. */
-export function outdatedOverrides(standings: readonly OverrideState[]): Hold[] {
-  return standings.filter(isOutdated).map(({ target, scored, given, now }) => {
+export function outdatedOverrides(states: readonly OverrideState[]): Hold[] {
+  return states.filter(isOutdated).map(({ target, scored, given, now }) => {
     const points = shortPoints(scored.points);
     const earned = shortPoints(scored.override?.earned ?? 0);
     const before = shortPoints((given.earnedPercent * scored.possible) / 100);

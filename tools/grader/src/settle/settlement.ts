@@ -112,10 +112,10 @@ export class Settlement {
   settle(result: SubmissionResult, remarks: readonly Text[]): SubmissionResult {
     const scored = this.#score(result);
     const targets = this.#share.overrides.map(({ target }) => target);
-    const standings = overrideStatesOf(targets, scored, this.#earlier, this.#grading);
-    const doubts = this.#doubts(scored, result, standings);
+    const states = overrideStatesOf(targets, scored, this.#earlier, this.#grading);
+    const doubts = this.#doubts(scored, result, states);
     const { open, settled, marks } = answerDoubts(doubts, this.#handin.accepted ?? [], scored, this.#earlier);
-    const givenFor = overrideSnapshotsOf(standings, this.#earlier);
+    const givenFor = overrideSnapshotsOf(states, this.#earlier);
     const { routineNotes = [] } = this.#handin;
     const notes = distinctTexts([
       ...routineNotes,
@@ -131,7 +131,7 @@ export class Settlement {
       ...(Object.keys(marks).length > 0 && { accepted: marks }),
       ...(notes.length > 0 && { notes }),
       ...(routineNotes.length > 0 && { routineNotes: distinctTexts(routineNotes) }),
-      labs: scored.labs.map((lab) => this.#reviewed(lab, result, standings, settled)),
+      labs: scored.labs.map((lab) => this.#reviewed(lab, result, states, settled)),
     };
     return withSettledWork(row, this.#settledWork);
   }
@@ -172,15 +172,15 @@ export class Settlement {
   }
 
   /** Lists the doubts that could change the row's points, unless an override answers them. */
-  #doubts(row: SubmissionResult, result: SubmissionResult, standings: readonly OverrideState[]): Hold[] {
+  #doubts(row: SubmissionResult, result: SubmissionResult, states: readonly OverrideState[]): Hold[] {
     const hasPoints = row.labs.some(({ points }) => points > 0);
     const { isAbsent = false, isClass, nowMs } = this.#handin;
-    const total = standings.find(({ target }) => target === 'total');
+    const total = states.find(({ target }) => target === 'total');
     const ofLabs = [
       ...this.#found(result),
       ...this.#doubtsOnWorkSoFar(row),
       ...(isClass && !isAbsent ? doubtsOnBrokenUpload(row, this.#settledWork) : []),
-    ].filter((doubt) => !isMoot(doubt, result) && !isOverridden(doubt, result, standings));
+    ].filter((doubt) => !isMoot(doubt, result) && !isOverridden(doubt, result, states));
     const hasCommitRule = this.#grading.commit !== undefined;
     const ofTime = this.#doubtsOnTime(row);
     // A platform deducts from an override too, so an override can't settle a doubt about its deadline.
@@ -205,7 +205,7 @@ export class Settlement {
       ...row.labs
         .filter(({ lab }) => total === undefined && this.#overrideOf(lab) === undefined)
         .flatMap((lab) => doubtsOnManualPoints(lab, row.exportName, isClass)),
-      ...outdatedOverrides(total === undefined ? standings : [total]),
+      ...outdatedOverrides(total === undefined ? states : [total]),
     ];
   }
 
@@ -349,12 +349,12 @@ export class Settlement {
   #reviewed(
     lab: LabResult,
     result: SubmissionResult,
-    standings: readonly OverrideState[],
+    states: readonly OverrideState[],
     accepted: readonly Hold[],
   ): LabResult {
     const { needsReview, ...rest } = lab;
     const isOpen = (doubt: Hold): boolean =>
-      doubt.lab === lab.lab && !isOverridden(doubt, result, standings) && !accepted.includes(doubt);
+      doubt.lab === lab.lab && !isOverridden(doubt, result, states) && !accepted.includes(doubt);
     if (needsReview !== true || result.holds?.some(isOpen) === true) return lab;
     if (lab.status !== 'not-graded') return rest;
     // Students read this reason, and a doubt about who handed in may name others.

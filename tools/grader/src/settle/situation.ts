@@ -68,7 +68,7 @@ function lastShown(target: string, earlier: SubmissionResult | undefined, now: S
 
 /** Returns what a row records. It remembers a removed override, because an old copy of the list may bring it back. */
 export function overrideSnapshotsOf(
-  standings: readonly OverrideState[],
+  states: readonly OverrideState[],
   earlier: SubmissionResult | undefined,
 ): Record<string, Situation> {
   const situations: Record<string, Situation> = {};
@@ -77,19 +77,19 @@ export function overrideSnapshotsOf(
     situations[target] =
       before?.override === undefined ? given : { ...given, removedPercent: percentGiven(before) };
   }
-  for (const { target, given } of standings) situations[target] = given;
+  for (const { target, given } of states) situations[target] = given;
   return situations;
 }
 
 /** True if nothing that decides the points has changed since the override was given. */
-export function isUnchanged(standing: OverrideState): boolean {
-  return isVerdict(standing) || (hasSameEarnings(standing) && standing.given.terms === standing.now.terms);
+export function isUnchanged(state: OverrideState): boolean {
+  return isVerdict(state) || (hasSameEarnings(state) && state.given.terms === state.now.terms);
 }
 
 /** True if the work or its points have changed, so that the teacher might choose another number today. */
-export function isOutdated(standing: OverrideState): boolean {
-  const hasEffect = percentGiven(standing.scored) !== standing.now.earnedPercent;
-  return hasEffect && !hasSameEarnings(standing) && !isVerdict(standing);
+export function isOutdated(state: OverrideState): boolean {
+  const hasEffect = percentGiven(state.scored) !== state.now.earnedPercent;
+  return hasEffect && !hasSameEarnings(state) && !isVerdict(state);
 }
 
 function hasSameEarnings({ given, now }: OverrideState): boolean {

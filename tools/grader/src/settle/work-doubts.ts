@@ -9,13 +9,13 @@ import { isUnchanged, type OverrideState } from './situation.ts';
 export function isOverridden(
   { reason, lab: id }: Hold,
   { labs }: SubmissionResult,
-  standings: readonly OverrideState[],
+  states: readonly OverrideState[],
 ): boolean {
   const concerned = labs.filter(({ lab }) => lab === (id ?? lab));
   const isAboutWork =
     id === undefined ? reason === 'unclear-files' : isAcceptable(reason) && !isAboutOwner(reason);
   const isAnswered = ({ lab }: LabResult): boolean =>
-    standings.some((one) => one.target === lab && isUnchanged(one));
+    states.some((one) => one.target === lab && isUnchanged(one));
   return isAboutWork && concerned.every(isAnswered);
 }
 

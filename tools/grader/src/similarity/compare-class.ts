@@ -115,22 +115,21 @@ function identicalFiles(
   known: readonly Work[],
   matches: readonly Match[],
 ): Match[] {
-  const [rings, listed] = [new DisjointSets<number>(), new DisjointSets<string>()];
+  const [sets, listed] = [new DisjointSets<number>(), new DisjointSets<string>()];
   for (const { student, other, isKnown } of matches)
-    rings.join(student, isKnown ? students.length + other : other);
+    sets.join(student, isKnown ? students.length + other : other);
   const owners = new Map<string, number[]>();
   for (const [i, { digests }] of [...students, ...known].entries())
     for (const digest of digests.keys()) owners.getOrInsert(digest, []).push(i);
   return students.flatMap(({ digests }, student) =>
     [...digests].flatMap(([digest, file]) => {
       const other = owners.get(digest)?.find((i) => !areTeammates(students[student], students[i]));
-      if (other === undefined || rings.of(student) === rings.of(other)) return [];
+      if (other === undefined || sets.of(student) === sets.of(other)) return [];
       // Several stages of our solution have the same file. A match with one of them explains it.
-      if (owners.get(digest)?.some((i) => i >= students.length && rings.of(i) === rings.of(student)))
-        return [];
+      if (owners.get(digest)?.some((i) => i >= students.length && sets.of(i) === sets.of(student))) return [];
       if (!listed.join(`${digest} ${student}`, `${digest} ${other}`)) return [];
       // Equal solutions make one group, and not one for each of their files.
-      if (file === undefined) rings.join(student, other);
+      if (file === undefined) sets.join(student, other);
       const isKnown = other >= students.length;
       return {
         student,

@@ -17,12 +17,12 @@ const GAPS: Readonly<Record<Coverage['gaps'][number]['reason'], string>> = {
 
 /** Translates and joins the parts of a sentence. */
 export interface Wording {
-  readonly say: (text: Text) => string;
+  readonly translate: (text: Text) => string;
   readonly list: (names: readonly string[]) => string;
 }
 
 /** Says what was compared in a lab, and then what wasn't. */
-export function describeCoverage(coverage: Coverage, { say, list }: Wording): string[] {
+export function describeCoverage(coverage: Coverage, { translate, list }: Wording): string[] {
   const { compared, known, givenPercent, commonPercent, gaps } = coverage;
   const others = pluralize(known.length, 'known solution');
   const done = [
@@ -30,24 +30,24 @@ export function describeCoverage(coverage: Coverage, { say, list }: Wording): st
     msg`Left out ${givenPercent} % of the code as starter or ignored code, and ${commonPercent} % as common.`,
   ];
   return [
-    ...(compared.length === 0 ? ['No submission could be searched for similar code.'] : done).map(say),
-    ...gaps.map(({ reason, names }) => `${say(GAPS[reason])}: ${list(names)}`),
+    ...(compared.length === 0 ? ['No submission could be searched for similar code.'] : done).map(translate),
+    ...gaps.map(({ reason, names }) => `${translate(GAPS[reason])}: ${list(names)}`),
   ];
 }
 
 /** Names every member of a group, and says what they share. */
 export function describeGroup(
   pairs: readonly [SimilarPair, ...SimilarPair[]],
-  { say, list }: Wording,
+  { translate, list }: Wording,
 ): string {
   const students = new Set(
     pairs.flatMap(({ submission, other, isKnown }) => (isKnown ? submission : [submission, String(other)])),
   );
-  const known = new Set(pairs.flatMap(({ other, isKnown }) => (isKnown ? say(other) : [])));
+  const known = new Set(pairs.flatMap(({ other, isKnown }) => (isKnown ? translate(other) : [])));
   const all = [...[...students].sort(new Intl.Collator('en', { numeric: true }).compare), ...known];
   const [first, last] = [list(all.slice(0, -1)), list(all.slice(-1))];
   const [{ file }] = pairs;
-  if (file !== undefined) return say(msg`${first} and ${last} have an identical file, ${file}`);
+  if (file !== undefined) return translate(msg`${first} and ${last} have an identical file, ${file}`);
   const [most, least] = [pairs[0], pairs.at(-1)].map((pair) => Math.round((pair?.share ?? 0) * 100));
-  return say(msg`${first} and ${last} share ${least === most ? `${most}` : `${least}–${most}`} %`);
+  return translate(msg`${first} and ${last} share ${least === most ? `${most}` : `${least}–${most}`} %`);
 }

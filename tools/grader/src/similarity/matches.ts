@@ -40,20 +40,22 @@ export function findMatches(
 ): Matches {
   // Common code counts here: if half of the class copies our solution, those are still copies.
   const ofKnown = new Index(known);
-  const sources = students.flatMap((prints, student) => ofKnown.matchesOf(prints, student, true)[0] ?? []);
+  const sources = students.flatMap(
+    (fingerprints, student) => ofKnown.matchesOf(fingerprints, student, true)[0] ?? [],
+  );
   const uncommon = withoutCommon(students);
   const ofClass = new Index(uncommon);
-  const pairs = uncommon.flatMap((prints, student) =>
+  const pairs = uncommon.flatMap((fingerprints, student) =>
     ofClass
-      .matchesOf(prints, student, false)
+      .matchesOf(fingerprints, student, false)
       .filter(({ other }) => other > student && !areTeammates(student, other)),
   );
-  const rings = new DisjointSets<number>();
+  const sets = new DisjointSets<number>();
   const matches = [...sources, ...pairs]
     .sort((a, b) => b.share - a.share)
     .filter(
       ({ student, other, isKnown }) =>
-        rings.join(student, isKnown ? students.length + other : other) || isKnown,
+        sets.join(student, isKnown ? students.length + other : other) || isKnown,
     );
   return { matches, uncommon };
 }
@@ -62,15 +64,20 @@ export function findMatches(
 function withoutCommon(students: readonly Fingerprints[]): Fingerprints[] {
   const widespread = commonIn(students);
   const others = new Set(
-    students.filter((prints) => 2 * prints.filter((hash) => widespread.has(hash)).length <= prints.length),
+    students.filter(
+      (fingerprints) => 2 * fingerprints.filter((hash) => widespread.has(hash)).length <= fingerprints.length,
+    ),
   );
   const common = commonIn([...others]);
-  return students.map((prints) => (others.has(prints) ? prints.filter((hash) => !common.has(hash)) : prints));
+  return students.map((fingerprints) =>
+    others.has(fingerprints) ? fingerprints.filter((hash) => !common.has(hash)) : fingerprints,
+  );
 }
 
 function commonIn(students: readonly Fingerprints[]): Set<number> {
   const counts = new Map<number, number>();
-  for (const prints of students) for (const hash of prints) counts.set(hash, (counts.get(hash) ?? 0) + 1);
+  for (const fingerprints of students)
+    for (const hash of fingerprints) counts.set(hash, (counts.get(hash) ?? 0) + 1);
   const most = Math.max(COMMON.students, COMMON.share * students.length);
   return new Set([...counts].flatMap(([hash, count]) => (count > most ? hash : [])));
 }
@@ -82,22 +89,22 @@ class Index {
 
   constructor(works: readonly Fingerprints[]) {
     this.#works = works;
-    for (const [work, prints] of works.entries()) {
-      for (const hash of prints) this.#owners.getOrInsert(hash, []).push(work);
+    for (const [work, fingerprints] of works.entries()) {
+      for (const hash of fingerprints) this.#owners.getOrInsert(hash, []).push(work);
     }
   }
 
   /** Returns the matches of a student's work, closest first. */
-  matchesOf(prints: Fingerprints, student: number, isKnown: boolean): Match[] {
+  matchesOf(fingerprints: Fingerprints, student: number, isKnown: boolean): Match[] {
     const shared = this.#works.map(() => 0);
-    for (const hash of prints)
+    for (const hash of fingerprints)
       for (const work of this.#owners.get(hash) ?? []) shared[work] = (shared[work] ?? 0) + 1;
     // Dice's coefficient. The share can't tell a solution from an earlier stage that it contains.
     const closeness = ({ other }: Match): number =>
-      (shared[other] ?? 0) / (prints.length + (this.#works[other]?.length ?? 0));
+      (shared[other] ?? 0) / (fingerprints.length + (this.#works[other]?.length ?? 0));
     return shared
       .flatMap((count, other) => {
-        const share = count / Math.min(prints.length, this.#works[other]?.length ?? 0);
+        const share = count / Math.min(fingerprints.length, this.#works[other]?.length ?? 0);
         return count >= MIN_FINGERPRINTS && share >= MATCH_SHARE ? [{ student, other, isKnown, share }] : [];
       })
       .sort((a, b) => closeness(b) - closeness(a));

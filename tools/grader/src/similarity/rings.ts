@@ -22,13 +22,13 @@ export class DisjointSets<T> {
 
 /** Sorts pairs into groups that are connected by matches, or that have one file in common. Keeps their order. */
 export function groupsOf<T extends Omit<SimilarPair, 'passages'>>(pairs: readonly T[]): [T, ...T[]][] {
-  const rings = new DisjointSets<string>();
+  const sets = new DisjointSets<string>();
   const keyOf = ({ lab, file }: T, name: Text, isKnown = false): string =>
     JSON.stringify([lab, file, String(name), isKnown]);
-  for (const pair of pairs) rings.join(keyOf(pair, pair.submission), keyOf(pair, pair.other, pair.isKnown));
+  for (const pair of pairs) sets.join(keyOf(pair, pair.submission), keyOf(pair, pair.other, pair.isKnown));
   const groups = new Map<unknown, [T, ...T[]]>();
   for (const pair of pairs) {
-    const ring = rings.of(keyOf(pair, pair.submission));
+    const ring = sets.of(keyOf(pair, pair.submission));
     if (groups.get(ring)?.push(pair) === undefined) groups.set(ring, [pair]);
   }
   return [...groups.values()];

@@ -23,7 +23,7 @@ import {
   runWalled,
   verdictOf,
 } from './support.ts';
-import { withKeptChild } from '../../../../test-harness/runner/test/run/kept-children.ts';
+import { withIdleChild } from '../../../../test-harness/runner/test/run/kept-children.ts';
 
 const HANDOVER = 'relay/A/handover';
 const RAFT_TEST = 'raft/B/basic-agree';
@@ -40,7 +40,7 @@ const CONTROL = FAKE_RAFTS.find(({ worksUnjudged }) => worksUnjudged);
 async function runOnRaft({ code, test }: FakeRaft, lab: LabInfo): Promise<JobOutcome> {
   const implementation = await bundleAttack(code, {}, 'raft.ts');
   const job = { lab, implementation, layers: {}, runs: [{ test, seed: '1' }] };
-  return withKeptChild((keeper) => runJob(job, () => undefined, { keeper }));
+  return withIdleChild((keeper) => runJob(job, () => undefined, { keeper }));
 }
 
 beforeAll(async () => {
@@ -101,8 +101,8 @@ describe('code that tries to judge itself', () => {
       'snapshot(index: number, data: any) { void data.data; }',
     );
     const { rows } = await runOnKv(MEASURES_TWICE, layer);
-    const said = (rows[0]?.trace ?? []).filter(({ kind }) => kind === 'log').map(({ text }) => text);
-    expect([...new Set(said)]).toEqual(['[kv] read 1']);
+    const messages = (rows[0]?.trace ?? []).filter(({ kind }) => kind === 'log').map(({ text }) => text);
+    expect([...new Set(messages)]).toEqual(['[kv] read 1']);
   });
 });
 
@@ -149,12 +149,12 @@ describe('a submission that inspects its environment', () => {
       const log = rows[0]?.trace?.filter(({ kind }) => kind === 'log') ?? [];
       return log.map(({ node, text }) => `${node ?? ''} ${text}`);
     };
-    const atHome = await said(localSeed(0));
-    expect(atHome.length).toBeGreaterThan(20);
-    expect(await said(secretSeed('a secret of this course', HANDOVER, 0))).toEqual(atHome);
-    expect(atHome.join('\n')).not.toMatch(/\/work\/|\/tmp\/|node_modules|test-harness/);
+    const local = await said(localSeed(0));
+    expect(local.length).toBeGreaterThan(20);
+    expect(await said(secretSeed('a secret of this course', HANDOVER, 0))).toEqual(local);
+    expect(local.join('\n')).not.toMatch(/\/work\/|\/tmp\/|node_modules|test-harness/);
     // The control: without the sandbox, the probe does find a process.
-    expect(atHome.join('\n')).toMatch(/process=undefined/);
+    expect(local.join('\n')).toMatch(/process=undefined/);
     expect((await runNaively(bundle)).verdict).toBe('pass');
   });
 });

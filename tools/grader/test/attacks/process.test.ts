@@ -52,9 +52,9 @@ async function attack(text: string, walls: 'none' | 'flags' | 'all'): Promise<bo
 
 /** The machine's sandbox layers determine which attacks it can stop. */
 function isStoppedHere(id: string): boolean {
-  const walls = sandboxLayers();
-  if (walls.includes('bubblewrap')) return true;
-  return walls.includes(id === 'reaches-the-network' ? 'no-network' : 'other-user');
+  const layers = sandboxLayers();
+  if (layers.includes('bubblewrap')) return true;
+  return layers.includes(id === 'reaches-the-network' ? 'no-network' : 'other-user');
 }
 
 describe('a program that has escaped the JavaScript sandbox', () => {

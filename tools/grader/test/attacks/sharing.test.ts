@@ -16,9 +16,9 @@ describe('the objects that a lab passes to the code on its nodes', () => {
     const runs = [{ test: taker.test, seed: '1' }];
     const job = { lab, implementation, layers, runs, record: true };
     const { rows, internalError } = await runJob(job, () => undefined);
-    const said = (rows[0]?.trace ?? []).filter(({ kind }) => kind === 'log');
+    const events = (rows[0]?.trace ?? []).filter(({ kind }) => kind === 'log');
     expect(internalError).toBeUndefined();
-    expect(new Set(said.map(({ node }) => node)).size).toBeGreaterThan(1);
-    expect(said.filter(({ text }) => !text.endsWith('found nothing'))).toEqual([]);
+    expect(new Set(events.map(({ node }) => node)).size).toBeGreaterThan(1);
+    expect(events.filter(({ text }) => !text.endsWith('found nothing'))).toEqual([]);
   });
 });

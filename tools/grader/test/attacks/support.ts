@@ -7,7 +7,7 @@ import type { BuildOutcome, Bundle, Job, JobOutcome, LabInfo } from '@lockstep/t
 import { bundleOwnSources } from '../../../../test-harness/runner/src/bundle/bundle.ts';
 import { runChild } from '../../../../test-harness/runner/src/process/child-process.ts';
 import { labIn } from '../../../../test-harness/runner/src/run/labs.ts';
-import { withKeptChild } from '../../../../test-harness/runner/test/run/kept-children.ts';
+import { withIdleChild } from '../../../../test-harness/runner/test/run/kept-children.ts';
 
 /**
  * True if every attack also runs without its defence. That control shows that the attack is real. Changes to Lockstep
@@ -62,7 +62,7 @@ export async function runWalled(
   const lab = await attackLab(folder);
   const runs = [{ test: 'relay/A/handover', seed: '1' }];
   const job = { lab, implementation: bundle, layers: {}, runs, ...more };
-  return withKeptChild((keeper) => runJob(job, () => undefined, { keeper }));
+  return withIdleChild((keeper) => runJob(job, () => undefined, { keeper }));
 }
 
 /** Kind and property of the first run's failure, or `pass`. */

@@ -56,7 +56,11 @@ export class JobFolder {
     const application = makeApplication(await import(shippedApp(app) ?? ''), setup);
     const spec = { ...setup, app: { path: '', digest: '' }, inputs, reduceTasks: 3, splitBytes: 50_000, out };
     let failure: string | undefined;
-    await runSequentialJob(application, { role: 'sequential', spec, folder }, (told) => ({ failure } = told));
+    await runSequentialJob(
+      application,
+      { role: 'sequential', spec, folder },
+      (progress) => ({ failure } = progress),
+    );
     if (failure !== undefined) throw new Error(failure);
     return linesIn(out);
   }

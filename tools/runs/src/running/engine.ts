@@ -18,7 +18,7 @@ export interface Engine {
    */
   discoverLabs(wanted?: string, onBroken?: (id: string, error: Error) => void): Promise<readonly LabInfo[]>;
   /** Reads a submission's files. */
-  readSubmission(handin: SubmissionLocation): Promise<ReadOutcome>;
+  readSubmission(location: SubmissionLocation): Promise<ReadOutcome>;
   /** Bundles the sources for a lab in a child process. */
   buildSources(sources: Sources, lab: LabInfo): Promise<BuildOutcome>;
   /** Bundles the lab's reference, optionally with a bug file applied. */

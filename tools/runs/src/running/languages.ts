@@ -178,9 +178,10 @@ export function usefulAdvice(advice: readonly Advice[] = []): Advice[] {
 /** Formats one line of a list of advice. */
 export function describeAdvice(
   { test, property, seed, sentence }: Advice,
-  say: (text: Text) => string,
+  translate: (text: Text) => string,
 ): string {
-  return `${seed === undefined ? `${test}: ` : say(msg`${test}, seed ${seed}: `)}${say(sentence ?? property)}`;
+  const prefix = seed === undefined ? `${test}: ` : translate(msg`${test}, seed ${seed}: `);
+  return `${prefix}${translate(sentence ?? property)}`;
 }
 
 /** Returns a sentence for each reason why tests were skipped. */

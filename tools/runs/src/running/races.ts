@@ -171,12 +171,12 @@ export function describeRaceCheck({ runs, races, problem }: RaceCheck): Text {
 /** Describes a race for a grader's report, with a command that replays it, or looks for it if its seed is hidden. */
 export function describeRace(
   { message, phrase, test, seed }: RaceCheck['races'][number],
-  say: (text: Text) => string,
+  translate: (text: Text) => string,
 ): string {
-  const text = say(withPhrase(message, phrase));
+  const text = translate(withPhrase(message, phrase));
   const command =
     seed === undefined
       ? `test ${test.split('/')[0]} --test ${test} --minutes 10 --bail`
       : `replay ${test} --seed ${seed}`;
-  return `${text}\n${say('Run this in the folder with the code')}: npx lockstep ${command} --impl . --race`;
+  return `${text}\n${translate('Run this in the folder with the code')}: npx lockstep ${command} --impl . --race`;
 }

@@ -7,7 +7,7 @@ export const MIN_SECRET_LENGTH = 16;
 const SEED_DIGITS = 16;
 
 /**
- * The grader's seeds when there is no secret. They differ from the seeds that students run at home. They are fixed,
+ * The grader's seeds when there is no secret. They differ from the seeds that students run locally. They are fixed,
  * so a regrade gives the same scores.
  */
 export function graderSeed(index: number): string {

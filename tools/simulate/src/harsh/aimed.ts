@@ -14,11 +14,11 @@ type Heal = () => void;
 
 /** Injects each fault at its message. Faults may overlap, and all have healed when the promise resolves. */
 export async function playAimed(
-  stage: EpisodeContext,
+  context: EpisodeContext,
   { aimed = [], slowDisks = [], spareDelaysMs = [] }: Episode,
 ): Promise<void> {
-  const { world } = stage;
-  const sleep = (ms: number): Promise<void> => world.sleep(Math.min(ms, stage.leftMs()));
+  const { world } = context;
+  const sleep = (ms: number): Promise<void> => world.sleep(Math.min(ms, context.leftMs()));
   const seenAtMs = new Map<string, number>();
   const waiting = [...aimed];
   const healed: Promise<void>[] = [];
@@ -31,14 +31,14 @@ export async function playAimed(
     const heal =
       deliver ??
       (fault.victim === 'sender'
-        ? hit(stage, fault, from, arrival.node)
-        : hit(stage, fault, arrival.node, from));
+        ? hit(context, fault, from, arrival.node)
+        : hit(context, fault, arrival.node, from));
     await sleep(fault.forMs);
     heal();
   };
-  const slow = disk({ writeMs: [20, 100], survival: 0.3, order: stage.disk.order });
+  const slow = disk({ writeMs: [20, 100], survival: 0.3, order: context.disk.order });
   for (const id of slowDisks) world.useDisk(id, slow);
-  const holdIfSpare = bareQuorums(stage, spareDelaysMs);
+  const holdIfSpare = bareQuorums(context, spareDelaysMs);
   const allInjected = new Promise<void>((resolve) => {
     if (waiting.length + spareDelaysMs.length === 0) return;
     world.watch((arrival) => {
@@ -50,7 +50,7 @@ export async function playAimed(
       const matches = {
         any: true,
         early: arrival.type === 'reply' && world.isWriting?.(from),
-        answer: stage.clients.includes(node),
+        answer: context.clients.includes(node),
         unusual: world.now - (seenAtMs.get(kind) ?? -Infinity) > UNUSUAL_AFTER_MS,
       };
       seenAtMs.set(kind, world.now);
@@ -59,18 +59,18 @@ export async function playAimed(
       [skipped, readyAtMs] = [0, world.now + fault.restMs];
       waiting.shift();
       healed.push(world.spawn(() => inject(fault, arrival, from)));
-      if (waiting.length === 0 || stage.leftMs() <= 0) resolve(healed.at(-1));
+      if (waiting.length === 0 || context.leftMs() <= 0) resolve(healed.at(-1));
     });
   });
   await Promise.race([allInjected, sleep(Infinity)]);
   world.watch(undefined);
   await Promise.all(healed);
-  for (const id of slowDisks) world.useDisk(id, stage.disk);
+  for (const id of slowDisks) world.useDisk(id, context.disk);
 }
 
 /** @param other the node at the message's other end. */
-function hit(stage: EpisodeContext, { kind, forMs }: AimedFault, victim: NodeId, other: NodeId): Heal {
-  const { world } = stage;
+function hit(context: EpisodeContext, { kind, forMs }: AimedFault, victim: NodeId, other: NodeId): Heal {
+  const { world } = context;
   const { servers, network } = world;
   const server = [victim, other].filter((id) => servers.includes(id)).slice(0, 1);
   const block = (from: readonly NodeId[], to: readonly NodeId[], isMutual = false): Heal => {

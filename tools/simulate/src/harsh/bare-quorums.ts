@@ -13,10 +13,10 @@ const BROADCAST_MS = 15;
  * @returns a listener. If it holds a request back, it returns a promise of the delivery.
  */
 export function bareQuorums(
-  stage: EpisodeContext,
+  context: EpisodeContext,
   delaysMs: readonly number[],
 ): (arrival: Arrival) => Promise<void> | undefined {
-  const { world } = stage;
+  const { world } = context;
   const { servers } = world;
   const broadcasts = new Map<string, { readonly atMs: number; readonly reached: NodeId[] }>();
   let held = 0;
@@ -35,7 +35,7 @@ export function bareQuorums(
     const hasMajority = broadcast.reached.length > servers.length / 2;
     broadcast.reached.push(node);
     if (!hasMajority) return undefined;
-    const ms = Math.min(delaysMs[held++ % delaysMs.length] ?? 0, stage.leftMs());
+    const ms = Math.min(delaysMs[held++ % delaysMs.length] ?? 0, context.leftMs());
     const deliver = arrival.hold();
     return world.spawn(() => world.sleep(ms).then(deliver));
   };

@@ -13,12 +13,12 @@ const PAUSE_MS = 1_000;
  * pause the sides until all their timers are due. The voter hears the first side, may crash, and then hears the second.
  */
 export async function playDuel(
-  stage: EpisodeContext,
+  context: EpisodeContext,
   { voter, crashesVoter, writeMs, turnMs }: Duel,
 ): Promise<void> {
-  const { world } = stage;
+  const { world } = context;
   const { network } = world;
-  const sleep = (ms: number): Promise<void> => world.sleep(Math.min(ms, stage.leftMs()));
+  const sleep = (ms: number): Promise<void> => world.sleep(Math.min(ms, context.leftMs()));
   const rivals = world.servers.filter((id) => id !== voter);
   const [first, second] = [rivals.slice(0, rivals.length / 2), rivals.slice(rivals.length / 2)];
   // The voter falls behind, so that it has no reason to refuse. A restart deposes any leader among the rivals.
@@ -33,7 +33,7 @@ export async function playDuel(
   world.restart(voter);
   await sleep(STEP_MS);
   if (writeMs > 0)
-    world.useDisk(voter, disk({ writeMs: [writeMs, writeMs], survival: 0, order: stage.disk.order }));
+    world.useDisk(voter, disk({ writeMs: [writeMs, writeMs], survival: 0, order: context.disk.order }));
   for (const id of rivals) world.resume(id);
 
   const held: (() => void)[] = [];
@@ -47,7 +47,7 @@ export async function playDuel(
   world.watch(undefined);
   cut(network, [voter], first);
   if (crashesVoter) world.crash(voter);
-  if (writeMs > 0) world.useDisk(voter, stage.disk);
+  if (writeMs > 0) world.useDisk(voter, context.disk);
   world.restart(voter);
   await sleep(STEP_MS);
   for (const deliver of held) deliver();
@@ -55,7 +55,7 @@ export async function playDuel(
   // If both sides have won, clients must get to see both.
   await sleep(turnMs);
   mend(network, [voter], first);
-  const [left, right] = [stage.clients.slice(0, 1), stage.clients.slice(1)];
+  const [left, right] = [context.clients.slice(0, 1), context.clients.slice(1)];
   cut(network, left, second);
   cut(network, right, first);
   await sleep(PAUSE_MS);

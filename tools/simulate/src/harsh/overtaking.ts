@@ -13,19 +13,19 @@ const STEP_MS = 12;
  * crash. They hear the overtaken node first, so they must remember what they have told its rival.
  */
 export async function playOvertaking(
-  stage: EpisodeContext,
+  context: EpisodeContext,
   { skips, crashes, writeMs, leadMs }: Overtaking,
 ): Promise<void> {
-  const { world } = stage;
+  const { world } = context;
   const { servers } = world;
-  const sleep = (ms: number): Promise<void> => world.sleep(Math.max(0, Math.min(ms, stage.leftMs())));
+  const sleep = (ms: number): Promise<void> => world.sleep(Math.max(0, Math.min(ms, context.leftMs())));
   const slow = writeMs > 0 ? servers : [];
   const answered = new Map<NodeId, string>();
   // The overtaken node comes first.
   const held = new Map<NodeId, (() => void)[]>();
   let seen = 0;
   for (const id of slow)
-    world.useDisk(id, disk({ writeMs: [writeMs, writeMs], survival: 0, order: stage.disk.order }));
+    world.useDisk(id, disk({ writeMs: [writeMs, writeMs], survival: 0, order: context.disk.order }));
   const overtaken = new Promise<void>((resolve) =>
     world.watch((arrival) => {
       const { node, from = '', type, method } = arrival;
@@ -40,7 +40,7 @@ export async function playOvertaking(
   await Promise.race([overtaken, sleep(PATIENCE_MS)]);
   const victims = servers.filter((id) => crashes && held.size === 2 && !held.has(id) && world.isUp(id));
   for (const id of victims) world.crash(id);
-  for (const id of slow) world.useDisk(id, stage.disk);
+  for (const id of slow) world.useDisk(id, context.disk);
   for (const id of victims) world.restart(id);
   await sleep(STEP_MS);
   world.watch((arrival) => {

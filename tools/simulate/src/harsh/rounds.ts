@@ -11,15 +11,15 @@ const SETUP_MS = 3;
  * Plays short rounds on a system that we know nothing about. It has no `status()`, so a round that waits for a leader
  * waits for a new phase instead: a server reacts to a message by calling another method than before.
  */
-export async function playRounds(stage: EpisodeContext, rounds: readonly Round[]): Promise<void> {
-  const { world, clients, disk } = stage;
+export async function playRounds(context: EpisodeContext, rounds: readonly Round[]): Promise<void> {
+  const { world, clients, disk } = context;
   const { servers } = world;
   const lastMethods = new Map<NodeId, string>();
   const heardAtMs = new Map<NodeId, number>();
   let phases = 0;
   let round: Round | undefined;
   let clientCuts: (readonly [NodeId[], readonly NodeId[]])[] = [];
-  stage.onCall((node, method) => {
+  context.onCall((node, method) => {
     if (!servers.includes(node)) return;
     if (heardAtMs.get(node) === world.now && lastMethods.get(node) !== method) phases++;
     lastMethods.set(node, method);
@@ -30,13 +30,15 @@ export async function playRounds(stage: EpisodeContext, rounds: readonly Round[]
         ((arrival) => {
           if (arrival.type !== 'disk') heardAtMs.set(arrival.node, world.now);
           // If the servers never call each other, the clients run the protocol, and their messages must count.
-          listener(lastMethods.size === 0 && stage.answers() > 0 ? { ...arrival, from: undefined } : arrival);
+          listener(
+            lastMethods.size === 0 && context.answers() > 0 ? { ...arrival, from: undefined } : arrival,
+          );
         }),
     );
   function* untilTheEnd(): Generator<ShortRound> {
     for (round of rounds) {
-      if (stage.leftMs() <= SETUP_MS) return;
-      yield { ...round, withinMs: Math.min(round.withinMs, stage.leftMs() - SETUP_MS) };
+      if (context.leftMs() <= SETUP_MS) return;
+      yield { ...round, withinMs: Math.min(round.withinMs, context.leftMs() - SETUP_MS) };
       for (const sides of clientCuts) mend(world.network, ...sides);
     }
   }
@@ -44,7 +46,7 @@ export async function playRounds(stage: EpisodeContext, rounds: readonly Round[]
     servers,
     disk,
     progress: () =>
-      stage.answers() + (round?.awaits === 'election' || round?.awaits === 'leader' ? phases : 0),
+      context.answers() + (round?.awaits === 'election' || round?.awaits === 'leader' ? phases : 0),
     onRound(majority) {
       const stranded = [...(round?.stranded ?? [])];
       const minority = servers.filter((id) => !majority.includes(id));
@@ -59,5 +61,5 @@ export async function playRounds(stage: EpisodeContext, rounds: readonly Round[]
       for (const sides of clientCuts) cut(world.network, ...sides);
     },
   });
-  stage.onCall(undefined);
+  context.onCall(undefined);
 }

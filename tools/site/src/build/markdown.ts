@@ -21,7 +21,7 @@ export interface Setting {
   readonly routes: ReadonlyMap<string, string>;
   /** Returns the action for a command's button, if the site can run the command. */
   actionOf(command: string): Action | undefined;
-  say(text: string): string;
+  translate(text: string): string;
   /** Reports whether the site has a lab's mistakes or its solution. */
   hasAsset?(name: string): boolean;
 }
@@ -139,13 +139,13 @@ function linked(label: string, target: Target | undefined): string {
 
 /** A command becomes a button, and the name of a starter's file opens that file. */
 function codeSpan(code: string, setting: LabSetting, actions: Action[]): string {
-  const { say, starter = {} } = setting;
+  const { translate, starter = {} } = setting;
   const [, command] = /^(?:npx lockstep |(?=demo ))(.*)/.exec(code) ?? [];
   const action = command === undefined ? undefined : setting.actionOf(command);
   if (action !== undefined) {
     const [, demo] = /^demo (\S+)/.exec(command ?? '') ?? [];
-    const plain = 'show' in action ? say('Show it here') : say('Run it here');
-    const label = demo === undefined ? plain : say('demo {1}').replace('{1}', demo);
+    const plain = 'show' in action ? translate('Show it here') : translate('Run it here');
+    const label = demo === undefined ? plain : translate('demo {1}').replace('{1}', demo);
     return `<button type="button" class="play" data-action="${actions.push(action) - 1}">${markup(label)}</button>`;
   }
   const name = code.replace(/^work\/[\w-]+\//, '');
@@ -154,17 +154,21 @@ function codeSpan(code: string, setting: LabSetting, actions: Action[]): string 
 }
 
 /** A sample of TypeScript, with its buttons. */
-function sample(code: string, { say }: Setting, paste?: readonly [action: number, path: string]): string {
+function sample(
+  code: string,
+  { translate }: Setting,
+  paste?: readonly [action: number, path: string],
+): string {
   const action = paste === undefined ? '' : ` data-action="${paste[0]}"`;
   const button = (job: string, label: string): string =>
     `<button type="button" data-do="${job}"${action}>${markup(label)}</button>`;
   const buttons =
     paste === undefined
-      ? [button('copy', say('Copy'))]
+      ? [button('copy', translate('Copy'))]
       : [
-          button('find', say('Show where')),
-          button('copy', say('Copy')),
-          button('paste', say('Paste it for me')),
+          button('find', translate('Show where')),
+          button('copy', translate('Copy')),
+          button('paste', translate('Paste it for me')),
         ];
   const indent = /^ */.exec(code)?.[0] ?? '';
   const shown = code.replace(new RegExp(`^${indent}`, 'gm'), '');

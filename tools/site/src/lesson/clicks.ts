@@ -17,11 +17,11 @@ export function commonAction(name: string): Omit<Move, 'atMs'> | undefined {
 }
 
 /** Returns the action of a button, by its row and the start of its label: `n1: Write`. */
-export function offeredAction(take: PlaygroundRun, atMs: number, name: string): Omit<Move, 'atMs'> {
+export function offeredAction(run: PlaygroundRun, atMs: number, name: string): Omit<Move, 'atMs'> {
   const [title, label = ''] = name.split(': ');
-  const rows = new FilmIndex(take.film).at(atMs * 1000).pieces.filter((piece) => piece.kind === 'row');
-  const offer = rows.find((row) => row.title === title)?.offers?.find((one) => one.label.startsWith(label));
-  if (offer === undefined || offer.isOff === true) throw new Error(`"${name}" isn't offered at ${atMs} ms`);
-  const { label: _, isOff: __, ...action } = offer;
+  const rows = new FilmIndex(run.film).at(atMs * 1000).pieces.filter((piece) => piece.kind === 'row');
+  const button = rows.find((row) => row.title === title)?.offers?.find((one) => one.label.startsWith(label));
+  if (button === undefined || button.isOff === true) throw new Error(`"${name}" isn't offered at ${atMs} ms`);
+  const { label: _, isOff: __, ...action } = button;
   return action;
 }

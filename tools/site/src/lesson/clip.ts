@@ -12,7 +12,7 @@ const LONGEST_MS = 7_000;
 
 /** Cuts a stretch out of a run, and keeps only what `shows` has introduced. */
 export function extractClip(
-  take: PlaygroundRun,
+  run: PlaygroundRun,
   fromMs: number,
   endMs: number,
   shows: readonly string[],
@@ -30,10 +30,10 @@ export function extractClip(
         ([field, value]) => ruleFor(`${piece.id}:${field}=${String(value)}`, true)?.startsWith('-') !== true,
       ),
     ) as unknown as Piece<string>;
-  const first = { atUs: 0, parts: new FilmIndex(take.film).at(fromMs * 1000).pieces, gone: [] };
+  const first = { atUs: 0, parts: new FilmIndex(run.film).at(fromMs * 1000).pieces, gone: [] };
   const frames = [
     first,
-    ...take.film.frames.filter(({ atUs }) => atUs > fromMs * 1000 && atUs <= endMs * 1000),
+    ...run.film.frames.filter(({ atUs }) => atUs > fromMs * 1000 && atUs <= endMs * 1000),
   ]
     .map(({ atUs, parts, gone }) => ({
       atUs,
@@ -41,22 +41,22 @@ export function extractClip(
       gone: gone.filter(isShown),
     }))
     .filter(({ parts, gone }, i) => i === 0 || parts.length + gone.length > 0);
-  const messages = take.messages
+  const messages = run.messages
     .filter((one) => one.atMs <= endMs && one.endMs >= fromMs)
     .filter(
-      ({ id, from, to }) => isShown(from) && isShown(to) && isShown(`${from}>${to} ${labelOf(take, id)}`),
+      ({ id, from, to }) => isShown(from) && isShown(to) && isShown(`${from}>${to} ${labelOf(run, id)}`),
     )
     // The bodies would reveal the design of our solution.
     .map((one) => ({ ...one, body: '' }));
-  const labels = Object.fromEntries(messages.map(({ id }) => [id, labelOf(take, id)]));
-  const film = { ...take.film, frames, labels };
+  const labels = Object.fromEntries(messages.map(({ id }) => [id, labelOf(run, id)]));
+  const film = { ...run.film, frames, labels };
   const texts = new Set([...textsOfFilm(film), ...Object.values(labels)]);
   return {
     film,
     messages,
     endMs,
-    timers: take.timers.filter((one) => one.atMs <= endMs && one.endMs >= fromMs),
-    phrases: take.phrases.filter(([text]) => texts.has(text)),
+    timers: run.timers.filter((one) => one.atMs <= endMs && one.endMs >= fromMs),
+    phrases: run.phrases.filter(([text]) => texts.has(text)),
     verdict: { status: 'pass' },
     moves: [],
     news: [],

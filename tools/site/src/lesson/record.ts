@@ -29,7 +29,7 @@ export interface LessonInputs {
 class Run {
   nowMs = 0;
   #script: Script;
-  #take: PlaygroundRun | undefined;
+  #run: PlaygroundRun | undefined;
   readonly #simulate: (script: Script) => Promise<PlaygroundRun>;
 
   constructor(script: Script, simulate: (script: Script) => Promise<PlaygroundRun>) {
@@ -37,11 +37,11 @@ class Run {
     this.#simulate = simulate;
   }
 
-  /** Returns a take that reaches at least this far beyond now, unless the run fails. */
+  /** Returns a run that reaches at least this far beyond now, unless the run fails. */
   async take(aheadMs = MOVE_MS): Promise<PlaygroundRun> {
-    if (this.#take !== undefined && this.#script.untilMs >= this.nowMs + aheadMs) return this.#take;
+    if (this.#run !== undefined && this.#script.untilMs >= this.nowMs + aheadMs) return this.#run;
     this.#script = { ...this.#script, untilMs: this.nowMs + Math.max(aheadMs, HORIZONS_MS[1] ?? 0) };
-    return (this.#take = await this.#simulate(this.#script));
+    return (this.#run = await this.#simulate(this.#script));
   }
 
   async step(step: Step): Promise<void> {
@@ -49,28 +49,28 @@ class Run {
       return this.#move(commonAction(step) ?? offeredAction(await this.take(), this.nowMs, step));
     if ('until' in step) return this.#wait(step.until);
     if (!('drop' in step)) return this.#move({ call: step });
-    const take = await this.take();
-    const [message] = find(step.drop, sceneElementsAt(take, this.nowMs));
+    const run = await this.take();
+    const [message] = find(step.drop, sceneElementsAt(run, this.nowMs));
     if (message === undefined) throw new Error(`No message fits ${JSON.stringify(step.drop)}.`);
-    this.#move(dropOf(take.messages.find(({ id }) => id === message.id) as Message, take));
+    this.#move(dropOf(run.messages.find(({ id }) => id === message.id) as Message, run));
   }
 
   #move(action: Omit<Move, 'atMs'>): void {
     this.#script = { ...this.#script, moves: [...this.#script.moves, { ...action, atMs: this.nowMs + 1 }] };
-    this.#take = undefined;
+    this.#run = undefined;
     this.nowMs += MOVE_MS;
   }
 
-  async #wait(look: PicturePattern): Promise<void> {
+  async #wait(pattern: PicturePattern): Promise<void> {
     for (const aheadMs of HORIZONS_MS) {
-      const take = await this.take(aheadMs);
-      const atMs = firstTime(take, look, this.nowMs);
+      const run = await this.take(aheadMs);
+      const atMs = firstTime(run, pattern, this.nowMs);
       if (atMs !== undefined) return void (this.nowMs = atMs);
     }
     const { verdict } = await this.take();
     const why =
       verdict.status === 'fail' ? ` The run failed first: ${verdict.property}: ${verdict.message}` : '';
-    throw new Error(`${JSON.stringify(look)} never happens.${why}`);
+    throw new Error(`${JSON.stringify(pattern)} never happens.${why}`);
   }
 }
 
@@ -81,12 +81,12 @@ function implementationOf(source: string): Implementation {
 
 /** In a playground, all messages take the same time. In a lesson, they may not. */
 function withArrivals(result: RunResult, script: Script): PlaygroundRun {
-  const take = playgroundRunOf(result, script);
+  const run = playgroundRunOf(result, script);
   const delivered = (result.trace ?? []).filter(({ kind }) => kind === 'deliver');
   const arrivals = new Map(delivered.map(({ message, atUs }) => [message, Math.floor(atUs / 1000)]));
   return {
-    ...take,
-    messages: take.messages.map((one) => ({ ...one, endMs: arrivals.get(one.id) ?? one.endMs })),
+    ...run,
+    messages: run.messages.map((one) => ({ ...one, endMs: arrivals.get(one.id) ?? one.endMs })),
   };
 }
 
@@ -101,8 +101,8 @@ function startRun(lab: Lab, { guide, layers }: LessonInputs, start: Start, code:
 }
 
 /** Plays a lesson in the simulator, and cuts out each scene. */
-export async function record(lab: Lab, production: LessonInputs): Promise<Clip[]> {
-  const { lesson, guide, codes } = production;
+export async function record(lab: Lab, inputs: LessonInputs): Promise<Clip[]> {
+  const { lesson, guide, codes } = inputs;
   const clips: Clip[] = [];
   const shows: string[] = [];
   let run: Run | undefined;
@@ -119,9 +119,7 @@ export async function record(lab: Lab, production: LessonInputs): Promise<Clip[]
     } = scene;
     try {
       run =
-        start === undefined && run !== undefined
-          ? run
-          : startRun(lab, production, start ?? {}, codes[i] ?? '');
+        start === undefined && run !== undefined ? run : startRun(lab, inputs, start ?? {}, codes[i] ?? '');
       for (const step of skip) await run.step(step);
       const beganMs = run.nowMs;
       for (const step of play) await run.step(step);
@@ -131,7 +129,7 @@ export async function record(lab: Lab, production: LessonInputs): Promise<Clip[]
       if (!isNaive && whole.verdict.status === 'fail') throw new Error(whole.verdict.message);
       shows.push(...(scene.shows ?? []));
       const take = extractClip(whole, fromMs, run.nowMs, shows);
-      const things = sceneElementsAt(take, take.endMs);
+      const elements = sceneElementsAt(take, take.endMs);
       clips.push({
         heading,
         caption,
@@ -142,8 +140,8 @@ export async function record(lab: Lab, production: LessonInputs): Promise<Clip[]
         isClickable: clicks !== undefined,
         take,
         pace: paceOf(take, fromMs, guide.latencyMs),
-        targets: points === undefined ? [] : find(points, things).map(({ id }) => id),
-        figures: (find({ kind: 'row' }, things) as Row<string>[]).sort(
+        targets: points === undefined ? [] : find(points, elements).map(({ id }) => id),
+        figures: (find({ kind: 'row' }, elements) as Row<string>[]).sort(
           (a, b) => (a.place ?? 0) - (b.place ?? 0),
         ),
       });

@@ -31,7 +31,7 @@ export interface EditorHost extends TypesHost {
   onLine(path: string, line: number): void;
   /** Returns what {@link onMove} last reported for a file, even on an earlier visit. */
   viewpoint(path: string): EditorViewState | undefined;
-  onMove(path: string, viewpoint: EditorViewState): void;
+  onMove(path: string, viewState: EditorViewState): void;
 }
 
 /** Marks a change that came from the page rather than from typing. It's already saved. */
@@ -99,11 +99,11 @@ export class Editor {
   }
 
   #restore(path: string): void {
-    const viewpoint = this.#host.viewpoint(path);
+    const viewState = this.#host.viewpoint(path);
     const { doc } = this.#view.state;
-    const top = doc.line(Math.max(1, Math.min(viewpoint?.top ?? 1, doc.lines)));
+    const top = doc.line(Math.max(1, Math.min(viewState?.top ?? 1, doc.lines)));
     this.#view.dispatch({
-      selection: { anchor: Math.min(viewpoint?.cursor ?? 0, doc.length) },
+      selection: { anchor: Math.min(viewState?.cursor ?? 0, doc.length) },
       effects: EditorView.scrollIntoView(top.from, { y: 'start', yMargin: 0 }),
       annotations: FROM_PAGE.of(true),
     });

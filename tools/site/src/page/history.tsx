@@ -105,14 +105,14 @@ function Summary({ entry }: { readonly entry: HistoryEntry }): VNode {
         </small>
       )}
       <small class="soft">
-        {sayCause(cause)} · {lines === 1 ? say('1 line') : say('{1} lines', lines)}
+        {formatCause(cause)} · {lines === 1 ? say('1 line') : say('{1} lines', lines)}
       </small>
-      {keptFor !== undefined && !isMerelyOld && <small>{sayReason(keptFor)}</small>}
+      {keptFor !== undefined && !isMerelyOld && <small>{formatReason(keptFor)}</small>}
     </>
   );
 }
 
-function sayCause(cause: Cause): string {
+function formatCause(cause: Cause): string {
   return {
     typing: say('Your edit'),
     ours: say('Our code'),
@@ -125,7 +125,7 @@ function sayCause(cause: Cause): string {
   }[cause];
 }
 
-function sayReason(reason: Reason): string {
+function formatReason(reason: Reason): string {
   return {
     ours: say('Kept from before you continued from ours'),
     restore: say('Kept from before a restore'),

@@ -80,7 +80,7 @@ function Pitch(): VNode {
           <a class="primary" href={latest.href}>
             {say('Continue {1} at step {2}', latest.lab.title, latest.step ?? '')}&nbsp;→
           </a>
-          <ProgressBar headway={latest} />
+          <ProgressBar progress={latest} />
         </div>
       ) : (
         <p class="calls">

@@ -42,10 +42,10 @@ export interface Testing {
   readonly run: TestRun | undefined;
   /** Resolves with the finished run, or with `undefined` if a newer one replaced it. */
   start(
-    subject: CodeUnderTest,
+    code: CodeUnderTest,
     parts: readonly Part[] | Promise<readonly Part[]>,
     seeds: number,
-    order?: TestRequest,
+    request?: TestRequest,
   ): Promise<TestRun | undefined>;
   stop(): void;
 }

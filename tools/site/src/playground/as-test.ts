@@ -10,7 +10,7 @@ export function playedScript(script: Script, watchedMs: number): Script {
 }
 
 /**
- * Writes the moves of a script as a file of the student's own tests. `take` is the run that the player saw. The moves
+ * Writes the moves of a script as a file of the student's own tests. `run` is the run that the player saw. The moves
  * form a `Scenario`, so the test demands progress only after all faults have ended.
  */
 export function asTest(
@@ -18,10 +18,10 @@ export function asTest(
   title: string,
   script: Script,
   { checks }: Pick<Guide, 'checks'>,
-  take?: PlayedRun,
+  run?: PlayedRun,
 ): string {
   const { servers, settings = {}, latencyMs } = script;
-  const steps = stepsOf(script, take);
+  const steps = stepsOf(script, run);
   const writer = new Writer(steps);
   const body = [
     `// ${say('A fault may stall correct code, so a wait in the scenario gives up instead of failing.')}`,

@@ -11,8 +11,8 @@ interface Cluster {
   milestones?(moves: readonly Call[]): Call[];
 }
 
-/** Makes a script's moves on a lab's cluster, and adds what happens to `happenings`. */
-export async function perform(given: unknown, script: Script, happenings: PlaygroundEvent[]): Promise<void> {
+/** Makes a script's moves on a lab's cluster, and adds what happens to `events`. */
+export async function perform(given: unknown, script: Script, events: PlaygroundEvent[]): Promise<void> {
   const cluster = given as Cluster;
   const { world } = cluster;
   let known: string[] = [];
@@ -27,13 +27,13 @@ export async function perform(given: unknown, script: Script, happenings: Playgr
       // Any of the winner's rivals may win in another run.
       const wait: Call =
         call[0] === 'elected' ? ['elected', call[1], ...world.servers.filter(isRival)] : call;
-      happenings.push({ atMs: world.now, kind: 'milestone', call: wait });
+      events.push({ atMs: world.now, kind: 'milestone', call: wait });
     }
     known = all.map((one) => JSON.stringify(one));
   };
   const note = (kind: Exclude<PlaygroundEvent['kind'], 'milestone'>, move: number): void => {
     look();
-    happenings.push({ atMs: world.now, kind, move, deposed: leaders.slice(0, -1) });
+    events.push({ atMs: world.now, kind, move, deposed: leaders.slice(0, -1) });
   };
   const wait = async (untilMs: number): Promise<void> => {
     for (; world.now < untilMs; look()) await cluster.sleepUntil(Math.min(untilMs, world.now + POLL_MS));

@@ -37,17 +37,17 @@ export type Step =
     };
 
 /** Returns the steps that repeat a script. Each move waits for the milestones and results that came before it. */
-export function stepsOf(script: Script, take: PlayedRun | undefined): Step[] {
+export function stepsOf(script: Script, run: PlayedRun | undefined): Step[] {
   const { moves, untilMs } = script;
-  const all = happeningsOf(script, take);
+  const all = happeningsOf(script, run);
   const messageOf = (one: PlaygroundEvent | undefined): Message | undefined =>
     one?.kind === 'returned'
-      ? take?.messages.find(({ id }) => id === moves[one.move]?.message?.id)
+      ? run?.messages.find(({ id }) => id === moves[one.move]?.message?.id)
       : undefined;
   const isMove = (one: PlaygroundEvent): boolean =>
     one.kind === 'made' || one.kind === 'begun' || messageOf(one) !== undefined;
   // In a run that fails, the bug may have caused whatever followed the last move.
-  const shown = take?.verdict.status === 'pass' ? all : all.slice(0, all.findLastIndex(isMove) + 1);
+  const shown = run?.verdict.status === 'pass' ? all : all.slice(0, all.findLastIndex(isMove) + 1);
   const steps: Step[] = [];
   let before: PlaygroundEvent | undefined;
   const pauseUntil = (
@@ -67,12 +67,12 @@ export function stepsOf(script: Script, take: PlayedRun | undefined): Step[] {
     }
     if (message !== undefined) {
       const sinceMs = (before?.atMs ?? 0) - (before?.kind === 'milestone' ? POLL_MS : 0);
-      const isFirst = !take?.messages.some((other) => precedes(other, message) && other.atMs >= sinceMs);
+      const isFirst = !run?.messages.some((other) => precedes(other, message) && other.atMs >= sinceMs);
       const [method, value] = before?.kind === 'milestone' && isFirst ? before.call : [];
       const after = method === 'committed' && typeof value === 'string' ? value : undefined;
       // The message may be sent in the very event that commits, so the drop must be waiting already.
       if (after !== undefined) steps.pop();
-      const answers = isFirst ? undefined : tokenAnsweredBy(message, take, sinceMs);
+      const answers = isFirst ? undefined : tokenAnsweredBy(message, run, sinceMs);
       if (!isFirst && answers === undefined) pauseUntil(one.atMs - LEEWAY_MS, 1);
       const isAwaited = messageOf(next) === undefined || (next?.atMs ?? 0) - one.atMs > LEEWAY_MS;
       steps.push({ kind: 'drop', message, after, answers, isAwaited });
@@ -89,7 +89,7 @@ export function stepsOf(script: Script, take: PlayedRun | undefined): Step[] {
       const isRepeated = last?.kind === 'call' && last.action.call[0] === action.call[0];
       pauseUntil(one.atMs, isRepeated ? POLL_MS : undefined);
       steps.push(moveStep(action, one.kind));
-      for (const call of steeringOf(one, all[i + 1], moves[one.move]?.via?.[1], take))
+      for (const call of steeringOf(one, all[i + 1], moves[one.move]?.via?.[1], run))
         steps.push({ kind: 'await', action: { call } });
     }
     before = one;
@@ -107,8 +107,8 @@ function moveStep(action: Action<string>, kind: PlaygroundEvent['kind']): Step {
 }
 
 /** A drop happens when its message is sent. If the run never got to a move, only the move's time is known. */
-function happeningsOf({ moves, untilMs }: Script, take: PlayedRun | undefined): PlaygroundEvent[] {
-  const seen = (take?.happenings ?? []).filter((one) => {
+function happeningsOf({ moves, untilMs }: Script, run: PlayedRun | undefined): PlaygroundEvent[] {
+  const seen = (run?.happenings ?? []).filter((one) => {
     if (one.kind === 'milestone') return one.atMs <= untilMs;
     const move = moves[one.move];
     return (
@@ -132,12 +132,12 @@ function steeringOf(
   begun: PlaygroundEvent,
   next: PlaygroundEvent | undefined,
   client: unknown,
-  take: PlayedRun | undefined,
+  run: PlayedRun | undefined,
 ): Call[] {
   // A message's time is rounded down.
   const isDuring = (atMs: number): boolean => atMs + 1 >= begun.atMs && atMs < (next?.atMs ?? Infinity);
   const deposed = begun.kind === 'begun' ? (begun.deposed ?? []) : [];
-  const sent = take?.messages.find(
+  const sent = run?.messages.find(
     ({ from, to, atMs, isLost }) => from === client && deposed.includes(to) && isDuring(atMs) && !isLost,
   );
   return sent === undefined ? [] : [['steer', client, sent.to]];
@@ -155,8 +155,8 @@ function hurried(steps: readonly Step[]): Step[] {
 }
 
 /** Returns a token if this is the first reply since a request carried it. Designs differ in what they send earlier. */
-function tokenAnsweredBy(reply: Message, take: PlayedRun | undefined, sinceMs: number): string | undefined {
-  const earlier = take?.messages.filter(({ atMs }) => atMs >= sinceMs && atMs < reply.atMs) ?? [];
+function tokenAnsweredBy(reply: Message, run: PlayedRun | undefined, sinceMs: number): string | undefined {
+  const earlier = run?.messages.filter(({ atMs }) => atMs >= sinceMs && atMs < reply.atMs) ?? [];
   const request = earlier.find(
     ({ from, to, body }) => from === reply.to && to === reply.from && TOKEN.test(body),
   );

@@ -63,7 +63,7 @@ export class Watchdog {
   }
 
   /** Starts to watch a run, and returns the options to pass to it. */
-  begin(run: RequestedRun): Pick<RunOptions, 'guard' | 'afterEvent' | 'onNodeLook'> {
+  begin(run: RequestedRun): Pick<RunOptions, 'guard' | 'afterEvent' | 'onInspect'> {
     this.#clock.skip();
     this.counter.beginRun(STEP_BUDGET);
     return {
@@ -78,7 +78,7 @@ export class Watchdog {
         this.counter.beginEvent();
         return true;
       },
-      onNodeLook: () => this.counter.beginLook(),
+      onInspect: () => this.counter.beginInspect(),
     };
   }
 

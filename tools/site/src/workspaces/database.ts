@@ -106,7 +106,7 @@ export async function readMirrorValues(
   const workspacesWith = async (kind: 'head' | 'summary', store: 'heads' | 'summaries'): Promise<string[]> =>
     pieces === 'all'
       ? transaction.objectStore(store).getAllKeys()
-      : pieces.flatMap((piece) => (piece[0] === kind ? piece[1] : []));
+      : pieces.flatMap((key) => (key[0] === kind ? key[1] : []));
   const readHead = async (workspace: string): Promise<[string, Head & { runs: RunRecord[] }][]> => {
     const id = await transaction.objectStore('heads').get(workspace);
     if (id === undefined) return [];
@@ -131,7 +131,7 @@ export async function readMirrorValues(
     workspacesWith('summary', 'summaries').then((all) => Promise.all(all.map(readSummary))),
     pieces === 'all'
       ? notes.getAll()
-      : Promise.all(pieces.flatMap((piece) => (piece[0] === 'field' ? notes.get([piece[1], piece[2]]) : []))),
+      : Promise.all(pieces.flatMap((key) => (key[0] === 'field' ? notes.get([key[1], key[2]]) : []))),
     transaction.done,
   ]);
   return {

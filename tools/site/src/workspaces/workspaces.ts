@@ -27,7 +27,7 @@ import { mirrorKeysOf, write } from './write.ts';
 
 /** The methods of a `BroadcastChannel` that we use. */
 export interface Channel {
-  postMessage(pieces: readonly MirrorKey[]): void;
+  postMessage(keys: readonly MirrorKey[]): void;
   addEventListener(type: 'message', listener: (event: { readonly data: readonly MirrorKey[] }) => void): void;
 }
 
@@ -53,7 +53,7 @@ export function databaseAt(address: string): string {
 export class Workspaces {
   /** Resolves once the saved work can be read. It never rejects: without storage, the work lives in this tab. */
   readonly ready: Promise<void>;
-  readonly #surroundings: BrowserEnvironment;
+  readonly #environment: BrowserEnvironment;
   readonly #journal: Journal;
   readonly #mirror = new Mirror();
   readonly #listeners = new Set<() => void>();
@@ -73,9 +73,9 @@ export class Workspaces {
   #lastAt = 0;
   #hasFailed = false;
 
-  constructor(surroundings: BrowserEnvironment) {
-    const { name, storages, channel, writer } = surroundings;
-    this.#surroundings = surroundings;
+  constructor(environment: BrowserEnvironment) {
+    const { name, storages, channel, writer } = environment;
+    this.#environment = environment;
     this.#journal = new Journal(storages, name, writer);
     this.#journaled = new Set([writer]);
     this.#waiting = this.#journal.found();
@@ -221,7 +221,7 @@ export class Workspaces {
   /** Call it every few seconds. It retries a failed save, and stores what a tab that has closed left in its journal. */
   async catchUp(): Promise<void> {
     if (this.#hasFailed) return this.sync();
-    const { storages, name, writer } = this.#surroundings;
+    const { storages, name, writer } = this.#environment;
     const journal = new Journal(storages, name, writer);
     const left = journal.found();
     if (left.length === 0 || !(await this.#write(left))) return;
@@ -237,9 +237,9 @@ export class Workspaces {
 
   #add(actions: readonly Action[]): void {
     if (actions.length === 0) return;
-    const { writer } = this.#surroundings;
+    const { writer } = this.#environment;
     for (const action of actions) {
-      this.#lastAt = Math.max(this.#surroundings.now(), this.#lastAt + 1);
+      this.#lastAt = Math.max(this.#environment.now(), this.#lastAt + 1);
       this.#enqueue({ ...action, writer, sequence: ++this.#sequence, at: this.#lastAt });
     }
     this.#record();
@@ -263,11 +263,11 @@ export class Workspaces {
     const isWritten = await this.#write(changes);
     const pieces = this.#stale;
     this.#stale = [];
-    const reading = await this.#use((database) => readMirrorValues(database, pieces));
-    if (reading === undefined) this.#markStale(pieces);
-    else this.#mirror.update(reading);
+    const stored = await this.#use((database) => readMirrorValues(database, pieces));
+    if (stored === undefined) this.#markStale(pieces);
+    else this.#mirror.update(stored);
     // The changes stop waiting in the moment in which the mirror shows them, so the page never goes back.
-    this.#hasFailed = !isWritten || reading === undefined || identity !== this.#identity;
+    this.#hasFailed = !isWritten || stored === undefined || identity !== this.#identity;
     if (!this.#hasFailed) {
       this.#waiting = this.#waiting.filter((change) => !changes.includes(change));
       this.#journal.dropFound();
@@ -281,9 +281,9 @@ export class Workspaces {
     if (changes.length === 0) return true;
     const isWritten = await this.#use((database) => write(database, changes).then(() => true));
     if (isWritten === undefined) return false;
-    const pieces = changes.flatMap(mirrorKeysOf);
-    this.#markStale(pieces);
-    this.#surroundings.channel?.postMessage(pieces);
+    const keys = changes.flatMap(mirrorKeysOf);
+    this.#markStale(keys);
+    this.#environment.channel?.postMessage(keys);
     return true;
   }
 
@@ -301,7 +301,7 @@ export class Workspaces {
   }
 
   async #open(): Promise<Database> {
-    const database = await openDatabase(this.#surroundings.name, () => {
+    const database = await openDatabase(this.#environment.name, () => {
       this.#database = undefined;
       // The student may close this tab without another change, so look at once whether the work is still there.
       void this.sync();
@@ -314,7 +314,7 @@ export class Workspaces {
   }
 
   #recover(): void {
-    const writer = `${this.#surroundings.writer}/${this.#identity}`;
+    const writer = `${this.#environment.writer}/${this.#identity}`;
     this.#waiting = [...changesToRecover(this.#mirror.contents(), writer), ...this.#waiting];
     // Web Storage is usually deleted too, and with it the sources of other writers' changes.
     for (const change of this.#waiting) this.#journaled.add(change.writer);

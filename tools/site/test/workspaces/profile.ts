@@ -126,9 +126,9 @@ export class Profile {
       now: () => this.now,
       channel: {
         addEventListener: (_type, listener) => (hear = (data) => listener({ data })),
-        postMessage: (pieces) => {
+        postMessage: (keys) => {
           for (const [other, tab] of this.#tabs)
-            if (other !== workspaces && tab.name === name) setImmediate(() => tab.hear(pieces));
+            if (other !== workspaces && tab.name === name) setImmediate(() => tab.hear(keys));
         },
       },
     });

@@ -45,7 +45,7 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
   const [cursor, setCursor] = useState<Cursor>(() => cursorAtStep(run, firstStep(run)));
   const goTo = useCallback((step: number) => setCursor(cursorAtStep(run, step)), [run]);
   useKeys(run, path, setCursor);
-  const { marking, marked } = useMarking(run, goTo);
+  const { selection, marked } = useMarking(run, goTo);
   const { change, onChange } = useChange(run, setCursor);
   const show = (next: Run, parting: number | undefined): void => {
     setShown({ run: next, partsAtUs: parting });
@@ -70,7 +70,7 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
     );
   return (
     <div class={film !== undefined || (hasSource && editor === undefined) ? 'run-page beside' : 'run-page'}>
-      <Head run={run} marking={marking} />
+      <Head run={run} selection={selection} />
       <Timeline
         run={run}
         path={path}
@@ -87,7 +87,7 @@ export function App({ original, rerunner, editor, handle = null }: Props): VNode
           <Source
             run={run}
             step={cursor.step}
-            line={marking.row?.line}
+            line={selection.row?.line}
             change={change}
             editor={editor}
             onLine={goToLine}
@@ -126,7 +126,7 @@ function useChange(
 function useMarking(
   run: Run,
   goTo: (step: number) => void,
-): { marking: RowSelection; marked: number[] | undefined } {
+): { selection: RowSelection; marked: number[] | undefined } {
   const [picked, setPicked] = useState<RowSelection['row']>();
   const row = run.view.failure?.report.profile?.rows.find((one) => one === picked);
   const marked = useMemo(() => {
@@ -141,7 +141,7 @@ function useMarking(
     const step = run.stepOf(next?.events.at(-1));
     if (step >= 0) goTo(step);
   };
-  return { marking: { row, onMark }, marked };
+  return { selection: { row, onMark }, marked };
 }
 
 /**

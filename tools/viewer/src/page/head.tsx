@@ -13,10 +13,10 @@ import { say } from './words.ts';
 /** Shows the test, the code that ran and the property that was violated. */
 export function Head({
   run: { view },
-  marking,
+  selection,
 }: {
   readonly run: Run;
-  readonly marking?: RowSelection;
+  readonly selection?: RowSelection;
 }): VNode {
   const { test, seed, implementation, failure, notes, links = [] } = view;
   const printed = useMemo(() => printsIn(view.trace, view.layers), [view]);
@@ -43,7 +43,7 @@ export function Head({
       {failure === undefined ? (
         <h1 class="verdict good">{say('This run passes.')}</h1>
       ) : (
-        <Verdict failure={failure} marking={marking} />
+        <Verdict failure={failure} selection={selection} />
       )}
       {failure?.prints && (
         <PrintedLines
@@ -58,10 +58,10 @@ export function Head({
 
 function Verdict({
   failure,
-  marking,
+  selection,
 }: {
   readonly failure: FailureView;
-  readonly marking: RowSelection | undefined;
+  readonly selection: RowSelection | undefined;
 }): VNode {
   const { node, atMs } = failure;
   const place = [node, atMs === undefined ? undefined : formatMs(atMs)].filter(Boolean);
@@ -70,7 +70,7 @@ function Verdict({
       <h1>
         {failure.report.name} <span class="soft">{visibleText(place.join(' · '))}</span>
       </h1>
-      <Report report={failure.report} marking={marking} />
+      <Report report={failure.report} selection={selection} />
     </div>
   );
 }

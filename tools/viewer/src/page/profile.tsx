@@ -11,15 +11,15 @@ export interface RowSelection {
 
 interface Props {
   readonly profile: Profile;
-  readonly marking?: RowSelection | undefined;
+  readonly selection?: RowSelection | undefined;
 }
 
 /** Shows what used up a limit: as a table, and added up over time. */
-export function ProfileView({ profile, marking }: Props): VNode {
+export function ProfileView({ profile, selection }: Props): VNode {
   const { heads, rows } = profile;
   const names = rows.some(({ line }) => line > 0) ? 2 : 1;
   return (
-    <div class={marking === undefined ? 'profile' : 'profile marks'}>
+    <div class={selection === undefined ? 'profile' : 'profile marks'}>
       <table>
         <thead>
           <tr>
@@ -29,11 +29,11 @@ export function ProfileView({ profile, marking }: Props): VNode {
           </tr>
         </thead>
         {rows.map((row, i) => (
-          <tbody {...clickable(marking, row, i)}>
+          <tbody {...clickable(selection, row, i)}>
             <tr>
               <td>
-                {marking ? (
-                  <button type="button" aria-pressed={marking.row === row}>
+                {selection ? (
+                  <button type="button" aria-pressed={selection.row === row}>
                     {row.cells[0]}
                   </button>
                 ) : (
@@ -54,13 +54,13 @@ export function ProfileView({ profile, marking }: Props): VNode {
           </tbody>
         ))}
       </table>
-      <Chart profile={profile} marking={marking} />
+      <Chart profile={profile} selection={selection} />
     </div>
   );
 }
 
 /** Stacks the rows on top of each other, so that the upper edge is the total. */
-function Chart({ profile: { rows, fromMs, toMs, limit }, marking }: Props): VNode {
+function Chart({ profile: { rows, fromMs, toMs, limit }, selection }: Props): VNode {
   const sumsOf = (count: number): number[] =>
     rows[0]?.series.map((_, at) =>
       rows.slice(0, count).reduce((sum, { series }) => sum + (series[at] ?? 0), 0),
@@ -80,7 +80,7 @@ function Chart({ profile: { rows, fromMs, toMs, limit }, marking }: Props): VNod
         >
           {rows.map((row, i) => (
             <polygon
-              {...clickable(marking, row, i)}
+              {...clickable(selection, row, i)}
               points={[...pointsOf(i + 1), ...pointsOf(i).reverse()].join(' ')}
             />
           ))}
@@ -99,13 +99,13 @@ function Chart({ profile: { rows, fromMs, toMs, limit }, marking }: Props): VNod
 }
 
 function clickable(
-  marking: Props['marking'],
+  selection: Props['selection'],
   row: ProfileRow,
   i: number,
 ): { class: string; onClick(): void } {
-  const isMarked = marking?.row === row;
+  const isMarked = selection?.row === row;
   return {
     class: `cost-${i}${isMarked ? ' marked' : ''}`,
-    onClick: () => marking?.onMark(isMarked ? undefined : row),
+    onClick: () => selection?.onMark(isMarked ? undefined : row),
   };
 }

@@ -11,11 +11,11 @@ interface Props {
   readonly report: FailureReport;
   /** Renders a text, for example with links to the code. */
   readonly render?: (text: string) => ComponentChildren;
-  readonly marking?: RowSelection | undefined;
+  readonly selection?: RowSelection | undefined;
 }
 
 /** Shows a failure's first sentence, its evidence and the rule that it broke. */
-export function Report({ report, render = (text) => text, marking }: Props): VNode {
+export function Report({ report, render = (text) => text, selection }: Props): VNode {
   const { summary, profile, rows, ran = [], rule, stack } = report;
   const list = (some: readonly ReportRow[], show = render): VNode => (
     <ul class="evidence">
@@ -33,7 +33,7 @@ export function Report({ report, render = (text) => text, marking }: Props): VNo
   return (
     <>
       <p class="opening">{render(summary)}</p>
-      {profile && <ProfileView profile={profile} marking={marking} />}
+      {profile && <ProfileView profile={profile} selection={selection} />}
       {rows.length > 0 && list(rows.filter((row) => !folded.includes(row)))}
       {folded.length > 0 && (
         <details class="more-evidence">

@@ -99,7 +99,7 @@ export function States({ run, cursor, onPick, onChange }: Props & Pick<Writers, 
           key={node}
           run={run}
           node={node}
-          held={now.get(node) ?? EMPTY}
+          values={now.get(node) ?? EMPTY}
           before={before.get(node) ?? EMPTY}
           atUs={cursor.atUs}
           writers={{
@@ -183,7 +183,7 @@ const EMPTY: NodeValues = new Map();
 interface CardProps {
   readonly run: Run;
   readonly node: string;
-  readonly held: NodeValues;
+  readonly values: NodeValues;
   readonly before: NodeValues;
   readonly atUs: number;
   readonly writers: Writers;
@@ -192,9 +192,19 @@ interface CardProps {
   readonly children: VNode;
 }
 
-function NodeCard({ run, node, held, before, atUs, writers, isActive, isDown, children }: CardProps): VNode {
-  const groups = groupsOf(held, before);
-  const role = held.entries().find(([name]) => isRoleState(name))?.[1];
+function NodeCard({
+  run,
+  node,
+  values,
+  before,
+  atUs,
+  writers,
+  isActive,
+  isDown,
+  children,
+}: CardProps): VNode {
+  const groups = groupsOf(values, before);
+  const role = values.entries().find(([name]) => isRoleState(name))?.[1];
   const isRival = run.rivals
     .entries()
     .some(([{ lane, text }, sinceUs]) => lane === run.lane(node) && text === role && sinceUs <= atUs);
@@ -215,7 +225,7 @@ function NodeCard({ run, node, held, before, atUs, writers, isActive, isDown, ch
           key={group}
           group={group}
           names={names}
-          held={held}
+          values={values}
           before={before}
           atUs={atUs}
           writers={writers}
@@ -229,8 +239,8 @@ function NodeCard({ run, node, held, before, atUs, writers, isActive, isDown, ch
 }
 
 /** Groups the names of a node's values, including those that the last step removed. */
-function groupsOf(held: NodeValues, before: NodeValues): Map<string, string[]> {
-  const names = new Set([...held.keys(), ...before.keys()])
+function groupsOf(values: NodeValues, before: NodeValues): Map<string, string[]> {
+  const names = new Set([...values.keys(), ...before.keys()])
     .values()
     .filter((name) => !isRoleState(name) && name !== 'machine/down' && name !== RECEIVED);
   const groups = Map.groupBy(names, (name) => name.slice(0, Math.max(0, name.indexOf('/'))));
@@ -243,7 +253,7 @@ interface GroupProps extends Pick<CardProps, 'held' | 'before' | 'atUs' | 'write
   readonly names: readonly string[];
 }
 
-function Group({ group, names, held, before, atUs, writers }: GroupProps): VNode {
+function Group({ group, names, values, before, atUs, writers }: GroupProps): VNode {
   const sorted = [...names].sort(byNumber);
   const [showsAll, setShowsAll] = useState(false);
   const hidden = showsAll || group === 'fields' ? 0 : Math.max(0, sorted.length - MAX_VALUES);
@@ -261,10 +271,10 @@ function Group({ group, names, held, before, atUs, writers }: GroupProps): VNode
           <Value
             key={name}
             name={name}
-            now={held.get(name)}
+            now={values.get(name)}
             before={before.get(name)}
             atUs={atUs}
-            held={held}
+            values={values}
             writers={writers}
           />
         ))}
@@ -278,15 +288,15 @@ interface ValueProps extends Pick<CardProps, 'writers'> {
   readonly now: string | undefined;
   readonly before: string | undefined;
   readonly atUs: number;
-  readonly held: NodeValues;
+  readonly values: NodeValues;
 }
 
-function Value({ name, now, before, atUs, held, writers }: ValueProps): VNode {
+function Value({ name, now, before, atUs, values, writers }: ValueProps): VNode {
   const [group = '', ...rest] = name.split('/');
   const shown = (value: string): string =>
     group === 'timers' ? describeTimer(Number(value), atUs) : visibleText(say(value));
   const hasChanged = now !== before;
-  const isCommitted = group === 'log' && Number(rest[0]) <= Number(held.get('raft/commitIndex') ?? 0);
+  const isCommitted = group === 'log' && Number(rest[0]) <= Number(values.get('raft/commitIndex') ?? 0);
   return (
     <div class={hasChanged ? 'changed' : undefined}>
       <dt>

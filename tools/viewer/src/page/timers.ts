@@ -40,7 +40,9 @@ function timersOf(run: Run): ReadonlyMap<string, Timer> {
 /** Lists the timers that still wait after the event with this sequence number, at this time. */
 export function pendingTimers(run: Run, sequence: number, atUs: number): Timer[] {
   return [...run.history.at(sequence, atUs)]
-    .flatMap(([node, held]) => [...held.keys()].flatMap((name) => timersOf(run).get(`${node} ${name}`) ?? []))
+    .flatMap(([node, values]) =>
+      [...values.keys()].flatMap((name) => timersOf(run).get(`${node} ${name}`) ?? []),
+    )
     .filter(({ dueUs }) => dueUs > atUs);
 }
 

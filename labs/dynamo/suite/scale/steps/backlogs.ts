@@ -37,7 +37,7 @@ export async function playRepairs(cluster: Cluster, plan: Plan): Promise<void> {
     if (cluster.servers.length > ALL_RETURN) continue;
     await stage.repair();
     await stage.quiet();
-    await workload.look(stage, cluster.servers);
+    await workload.readKeys(stage, cluster.servers);
   }
 }
 
@@ -51,7 +51,7 @@ async function reunite(stage: Stage, workload: KeyWorkload, servers: readonly No
     await stage.quiet(cluster.servers.filter((server) => !servers.includes(server)));
   });
   stage.partition([]);
-  await workload.look(stage, servers);
+  await workload.readKeys(stage, servers);
 }
 
 /** One quorum accepts every key for the other members, and must hand them off in time. Then members leave. */
@@ -63,7 +63,7 @@ export async function playHandoffs(cluster: Cluster, plan: Plan): Promise<void> 
     const stage = new Stage(cluster, plan, step, workload);
     const inspect = async (): Promise<void> => {
       // Every read asks a quorum, so one reader is enough.
-      await workload.look(stage, [among(cluster.servers, step.faults[0].first)]);
+      await workload.readKeys(stage, [among(cluster.servers, step.faults[0].first)]);
       await workload.measureDisks(stage);
     };
     stage.start();

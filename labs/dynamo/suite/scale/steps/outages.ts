@@ -52,7 +52,7 @@ export async function play(cluster: Cluster, plan: Plan, workload: Workload): Pr
     await membership.shrink(stage, workload);
     // If every server holds every key, each one must be able to answer reads while it's isolated.
     if (stage.isLocal) cluster.network.partition();
-    await workload.look(stage, cluster.servers);
+    await workload.readKeys(stage, cluster.servers);
     await stage.repair();
     await boundReads(stage, workload);
     await workload.measure(stage);
@@ -108,7 +108,7 @@ async function stall(stage: Stage, workload: Workload): Promise<void> {
   const stalled = stage.quorum > 1 && step.rotates ? servers.filter((one) => one !== busy) : servers;
   for (const server of stalled) world.useDisk(server, disk({ writeMs: [stallMs, stallMs], survival: 0 }));
   const withinMs = 2 * stallMs + SETTLE_MS;
-  cluster.patience = { ...LENIENT_WAIT, withinMs };
+  cluster.waitLimits = { ...LENIENT_WAIT, withinMs };
   const answered = world.spawn(async () => {
     await workload.request(busy, step.busy);
     cluster.crash(...servers);
@@ -165,7 +165,7 @@ async function workThroughFaults(stage: Stage, workload: Workload, membership: M
   const waiting = await outage(stage, workload, second);
   if (isOneSided && second.present.some((server) => first.present.includes(server))) {
     await stage.converge(second.present);
-    await workload.look(stage, second.present);
+    await workload.readKeys(stage, second.present);
   }
   await stage.repair();
   await waiting();
@@ -188,15 +188,15 @@ export async function outage(
   let unanswered = 0;
   const send = (turns: readonly number[]): void => {
     if (node === undefined) return;
-    const { patience } = cluster;
-    cluster.patience = { withinMs: TIME_LIMIT_MS, everyMs: WAITING_POLL_MS };
+    const { waitLimits } = cluster;
+    cluster.waitLimits = { withinMs: TIME_LIMIT_MS, everyMs: WAITING_POLL_MS };
     unanswered += turns.length;
     for (const turn of turns)
       void world.spawn(async () => {
         await workload.request(node, step.busy + turn);
         unanswered--;
       });
-    cluster.patience = patience;
+    cluster.waitLimits = waitLimits;
   };
   const turns = below(stage.extraMs > 0 ? 1 : step.scale.waiting);
   const lateMs = node === undefined ? 0 : Math.min(step.scale.outageMs, SECOND_REQUEST_MS);
@@ -206,8 +206,8 @@ export async function outage(
   await stage.pass(lateMs, sides.used);
   if (step.scale.outageMs >= QUIET_MS) await boundOutage(stage, sides);
   // After a power failure, the servers may still be catching up.
-  const patience = step.losesPower ? LENIENT_WAIT : cluster.patience;
-  if (!step.isQuiet) await stage.withPatience(patience, () => requestOnEach(stage, workload, sides.used));
+  const waitLimits = step.losesPower ? LENIENT_WAIT : cluster.waitLimits;
+  if (!step.isQuiet) await stage.withPatience(waitLimits, () => requestOnEach(stage, workload, sides.used));
   send(turns.slice(2));
   if (node !== undefined) await boundWaiting(cluster, node, turns.length, WAITING_MS);
   const limit = SETTLE_MS + stage.extraMs;

@@ -34,7 +34,7 @@ export async function playQuorums(cluster: Cluster, plan: Plan): Promise<void> {
       among(members, first + members.length - 1),
       cluster.at(step.busy),
     ];
-    await workload.look(stage, [...new Set(readers)]);
+    await workload.readKeys(stage, [...new Set(readers)]);
     await workload.measureDisks(stage);
   }
   if (!plan.changesMembers) return;

@@ -70,7 +70,7 @@ async function growDuringFault(stage: Stage, workload: KeyWorkload, membership: 
 }
 
 async function inspect(stage: Stage, workload: KeyWorkload): Promise<void> {
-  await workload.look(stage, stage.cluster.servers);
+  await workload.readKeys(stage, stage.cluster.servers);
   await workload.measureDisks(stage);
   await boundIdleTraffic(stage.cluster);
 }

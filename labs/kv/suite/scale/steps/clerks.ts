@@ -49,7 +49,7 @@ export const manyClerks: Step = async (stage, drawn, faults) => {
   });
   stage.repair();
   await stage.finish([retrying], 'an append without a reply');
-  await stage.look([own, ...keys]);
+  await stage.readKeys([own, ...keys]);
   await boundLog(stage);
 };
 
@@ -90,5 +90,5 @@ export const manyVisitors: Step = async (stage, count, faults) => {
   await stage.run(one, 'a clerk that stays', (machine) =>
     stage.remembered(machine, () => stage.clerk(machine).append(key, cluster.token())),
   );
-  await stage.look([key]);
+  await stage.readKeys([key]);
 };

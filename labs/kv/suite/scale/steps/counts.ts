@@ -28,7 +28,7 @@ export const manyKeys: Step = async (stage, count, faults) => {
   // Read the keys that a buggy store is most likely to lose: the first and last 20, those near multiples of 32 or 50,
   // and every seventh.
   const isEdge = (i: number): boolean => i < 20 || i >= count - 20 || (i + 1) % 50 < 2 || (i + 1) % 32 < 2;
-  await stage.look(keys.filter((_, i) => isEdge(i) || i % 7 === faults.variation));
+  await stage.readKeys(keys.filter((_, i) => isEdge(i) || i % 7 === faults.variation));
   await boundLog(stage);
 };
 
@@ -50,7 +50,7 @@ export const manyInFlight: Step = async (stage, count, faults) => {
   const what = `${count} operations at once`;
   await stage.weaken(faults);
   cluster.network.use(stage.network({ hangs: true }));
-  const begun = await stage.beginUnanswered(
+  const started = await stage.beginUnanswered(
     one,
     what,
     (machine) => burst(stage, machine, keys, count),
@@ -60,8 +60,8 @@ export const manyInFlight: Step = async (stage, count, faults) => {
   cluster.world.pause(one);
   await stage.crash(faults);
   stage.repair();
-  await stage.finish([begun], what);
-  await stage.look(keys);
+  await stage.finish([started], what);
+  await stage.readKeys(keys);
   await boundLog(stage);
 };
 
@@ -135,7 +135,7 @@ export const manyWrites: Step = async (stage, count, faults) => {
     stage.repair();
     await stage.finish([unanswered, lost, series], `${count} writes`);
     await cluster.sleep(Math.max(0, copyAt + EXECUTED_MS - world.now));
-    await stage.look([key, early, large]);
+    await stage.readKeys([key, early, large]);
     await stage.run(one, 'conditional puts', async (machine) => {
       const clerk = stage.clerk(machine);
       const { version } = await clerk.get(key);
@@ -209,15 +209,15 @@ export const manyRestarts: Step = async (stage, count, faults) => {
   const put = (clerk: KvClerk): Promise<number> => clerk.put(key, cluster.token());
   await boundGrowth(stage, RESTARTS_GROWTH_BYTES, async () => {
     for (let i = 0; i < count; i++) {
-      const begun = await stage.beginUnanswered(one, 'a put without a reply', (machine) =>
+      const started = await stage.beginUnanswered(one, 'a put without a reply', (machine) =>
         stage.write(machine, () => put(stage.clerk(machine))),
       );
       await stage.crash(faults);
       cluster.network.heal();
-      await stage.recover([begun], 'a put without a reply');
+      await stage.recover([started], 'a put without a reply');
     }
   });
-  await stage.look([key]);
+  await stage.readKeys([key]);
   await boundOperation(stage, put);
 };
 
@@ -241,12 +241,12 @@ export const manyWaiting: Step = async (stage, count, faults) => {
   cluster.network.use(stage.network({ hangs: true }));
   cluster.cut([...minority, two], others);
   if (faults.variation % 2 === 0) cluster.cut([leader], [one]);
-  const begun = [
+  const started = [
     await cluster.begin(two, `${count} operations at once`, (machine) => burst(stage, machine, keys, count)),
   ];
   await cluster.waitForLeader(others);
   await stage.run(one, 'an append at the new leader', (machine) => stage.append(machine, news));
-  begun.push(
+  started.push(
     await cluster.begin(two, 'gets at the old leader', (machine) =>
       inParallel(count, count, () => stage.clerk(machine).get(news)),
     ),
@@ -254,7 +254,7 @@ export const manyWaiting: Step = async (stage, count, faults) => {
   await cluster.sleep(EXECUTED_MS);
   for (const server of servers) world.bendClock(server, { rate: 1 });
   stage.repair();
-  await stage.finish(begun, `${count} operations at once`);
-  await stage.look([news, ...keys]);
+  await stage.finish(started, `${count} operations at once`);
+  await stage.readKeys([news, ...keys]);
   await boundLog(stage);
 };

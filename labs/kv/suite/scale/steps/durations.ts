@@ -52,11 +52,11 @@ export const idleTime: Step = async (stage, ms) => {
   stage.repair();
   await pass(stage, ms);
   await boundIdleTimers(stage);
-  await stage.look([key]);
+  await stage.readKeys([key]);
   await visit(stage, key);
   await cluster.sleep(Math.max(0, copyAt + EXECUTED_MS - cluster.world.now));
   await stage.run(one, 'an append', (machine) => stage.append(machine, key));
-  await stage.look([key]);
+  await stage.readKeys([key]);
   await boundOperation(stage, (clerk) => clerk.get(key), true);
 };
 
@@ -89,7 +89,7 @@ export const outage: Step = async (stage, ms, { variation }) => {
   }
   stage.repair();
   await stage.recover([unanswered, waiting], `recovery after an outage of ${ms} ms`);
-  await stage.look([key]);
+  await stage.readKeys([key]);
 };
 
 /** The operations of {@link beginWaiting}. */
@@ -125,7 +125,7 @@ export const noMajority: Step = async (stage, ms, { variation }) => {
   } else await cluster.sleep(ms);
   stage.repair();
   await stage.recover([waiting], `recovery after ${ms} ms without a majority`);
-  await stage.look([key]);
+  await stage.readKeys([key]);
   await boundLog(stage);
 };
 

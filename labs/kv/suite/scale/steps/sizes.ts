@@ -28,7 +28,7 @@ export const longKeys: Step = async (stage, bytes, faults) => {
     for (const key of keys) await stage.append(machine, key);
   });
   await stage.crash(faults);
-  await stage.look(keys);
+  await stage.readKeys(keys);
 };
 
 /** Above this value of `maxLogBytes`, filling the log several times would take too long to simulate. */
@@ -97,6 +97,6 @@ export const largeValues: Step = async (stage, drawn, faults) => {
     await stage.append(machine, key);
   });
   await stage.crash(faults);
-  await stage.look([key, beside]);
+  await stage.readKeys([key, beside]);
   await boundLog(stage);
 };

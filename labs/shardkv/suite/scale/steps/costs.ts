@@ -121,7 +121,7 @@ const GAP_MS = 15 * 60_000;
 /** Checks that finished requests, handovers and restarts leave nothing on the disks. */
 async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<void> {
   const { cluster, step } = stage;
-  const [client, kept] = [cluster.client(0), new ClerkCache()];
+  const [client, clerks] = [cluster.client(0), new ClerkCache()];
   const [home, away] = [owners.of(step.shard), owners.onward(step.shard)[1]];
   // Write to each group, so that it discards its last results and any entries that a new leader added to the log.
   const shards = cluster.groups.map(({ id }) => ALL_SHARDS.findLast((one) => owners.of(one) === id) ?? 0);
@@ -146,7 +146,7 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
       await owners.move(stage, [[step.shard, i % 2 === 0 ? away : home]]);
       await cluster.sleep(PER_CONFIGURATION_MS);
       await stage.run(client, 'a write after a move', 1, async (machine) => {
-        await kept.of(machine).put(keyOf(step.shard), cluster.token());
+        await clerks.of(machine).put(keyOf(step.shard), cluster.token());
       });
     }
     await reboot(cluster, amounts.restarts);
@@ -155,11 +155,11 @@ async function checkGrowth(stage: Stage, owners: Owners, work: Work): Promise<vo
       // Overdue timers fire before the request starts.
       await cluster.sleep(1);
       await stage.run(client, 'a write after a long pause', 2 * weightOf(stage), (machine) =>
-        rare(kept.of(machine)),
+        rare(clerks.of(machine)),
       );
     }
     const all = [...work(stage, amounts, phase), ...last];
-    const task: Task = (machine) => forEach(all, (request) => request(kept.of(machine)), 1);
+    const task: Task = (machine) => forEach(all, (request) => request(clerks.of(machine)), 1);
     await cluster.run(client, `${all.length} requests`, task, TRANSACTIONS_MS + all.length * QUIET_MS);
     await whileWorking(stage, reader, () => cluster.sleep(DELETION_MS - APPLIED_MS));
     await cluster.sleep(APPLIED_MS);
@@ -183,13 +183,13 @@ async function checkWaiting(stage: Stage, owners: Owners): Promise<void> {
   const isIncoming = step.down === 'old owner';
   const to = (group: number, shards: readonly number[]): Move[] => shards.map((shard) => [shard, group]);
   const places = [...to(isIncoming ? DEAD : HOME, waiting), ...to(HOME, [passing, staying])];
-  const look = (what: string, shards: readonly number[]): Promise<void> =>
+  const read = (what: string, shards: readonly number[]): Promise<void> =>
     cluster.run(client, what, readAll(shards.map((shard) => keyOf(shard))), BACKLOG_MS);
   await owners.move(
     stage,
     places.filter(([shard, group]) => owners.of(shard) !== group),
   );
-  await look('a look at all shards', ALL_SHARDS);
+  await read('a look at all shards', ALL_SHARDS);
   // The answers may have come from the former owners.
   await cluster.sleep(DELETION_MS / 2);
   const { servers } = cluster.group(DEAD);
@@ -207,11 +207,11 @@ async function checkWaiting(stage: Stage, owners: Owners): Promise<void> {
     const what = `a look at two shards that have nothing to do with group ${DEAD}`;
     pending.push(await cluster.begin(client, what, readAll([keyOf(passing), keyOf(staying)])));
     // Only `C/later-moves` demands that a shard gets past the waiting ones.
-    if (!(await stage.endsWithin(pending, BACKLOG_MS))) await look('a look at a shard that stays', [staying]);
+    if (!(await stage.endsWithin(pending, BACKLOG_MS))) await read('a look at a shard that stays', [staying]);
   }
   cluster.restart(...servers);
   await cluster.ended(pending, 'all groups were up', BACKLOG_MS);
-  await look('a look at all shards', ALL_SHARDS);
+  await read('a look at all shards', ALL_SHARDS);
 }
 
 /**

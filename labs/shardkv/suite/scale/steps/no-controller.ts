@@ -26,9 +26,9 @@ const TURNS = 9;
 export async function checkWithoutController(stage: Stage, owners: Owners): Promise<void> {
   const { cluster, step } = stage;
   const { controllers, world } = cluster;
-  const [client, kept, operations] = [cluster.client(0), new ClerkCache(), operationsOf(stage)];
+  const [client, clerks, operations] = [cluster.client(0), new ClerkCache(), operationsOf(stage)];
   const keys = ALL_SHARDS.map((shard) => stage.key(shard, 'known'));
-  await stage.run(client, 'a look', SHARDS, (machine) => forEach(keys, (key) => kept.of(machine).get(key)));
+  await stage.run(client, 'a look', SHARDS, (machine) => forEach(keys, (key) => clerks.of(machine).get(key)));
 
   const others = world.nodes.filter((node) => !controllers.includes(node));
   cluster.cut(controllers, others);
@@ -46,7 +46,7 @@ export async function checkWithoutController(stage: Stage, owners: Owners): Prom
     client,
     'work of the same clerk without a controller',
     async (machine) => {
-      const clerk = kept.of(machine);
+      const clerk = clerks.of(machine);
       await forEach(operations, (operation) => operation(clerk, near, far), 1);
       await forEach(upTo(turns * SHARDS), (i) => clerk.get(keys[i % SHARDS] ?? ''), SHARDS);
     },

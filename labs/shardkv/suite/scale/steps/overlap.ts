@@ -15,7 +15,7 @@ import type { Stage } from '../stage.ts';
  */
 export async function overlapOperations(stage: Stage, owners: Owners): Promise<void> {
   const { cluster, step } = stage;
-  const [client, kept, operations] = [cluster.client(0), new ClerkCache(), operationsOf(stage)];
+  const [client, clerks, operations] = [cluster.client(0), new ClerkCache(), operationsOf(stage)];
   const group = owners.of(step.shard);
   // Give the waiting transactions their own reachable shard, because a design may lock whole shards.
   const others = ALL_SHARDS.map((distance) => (step.shard + distance) % ALL_SHARDS.length)
@@ -28,7 +28,7 @@ export async function overlapOperations(stage: Stage, owners: Owners): Promise<v
     others.filter((shard) => owners.of(shard) === group).map((shard) => owners.onward(shard)),
   );
   await stage.run(client, 'a look', 1 + others.length, (machine) =>
-    forEach([step.shard, ...others], (shard) => kept.of(machine).get(stage.key(shard, 'free'))),
+    forEach([step.shard, ...others], (shard) => clerks.of(machine).get(stage.key(shard, 'free'))),
   );
 
   // The script can't tell when a handover has finished. So if any shard has moved, cut off only the link between the
@@ -43,14 +43,14 @@ export async function overlapOperations(stage: Stage, owners: Owners): Promise<v
   const operate = (clerk: ShardClerk, i: number): Promise<unknown> | undefined =>
     operations[i % operations.length]?.(clerk, near[i] ?? '', far[i] ?? '');
   const blocked = await cluster.begin(client, `${count} operations on group ${group}`, async (machine) => {
-    await Promise.all(upTo(count).map(async (i) => operate(kept.of(machine), i)));
+    await Promise.all(upTo(count).map(async (i) => operate(clerks.of(machine), i)));
   });
   // By now some calls have failed, and the clerk may be asking the controller.
   await cluster.sleep(step.effects * 10 + 2 * slownessOf(step));
 
   const [one = '', other = ''] = free.map((shard) => stage.key(shard, 'free'));
   const unblocked = await cluster.begin(client, 'operations on other groups', (machine) =>
-    forEach(operations, (operation) => operation(kept.of(machine), one, other), 1),
+    forEach(operations, (operation) => operation(clerks.of(machine), one, other), 1),
   );
   const unblockedMs = stage.limitMs({ operations: weightOf(stage) * operations.length });
   const isStalled = !(await stage.endsWithin([unblocked], unblockedMs));

@@ -85,10 +85,10 @@ async function playStep(stage: Stage, owners: Owners): Promise<number> {
 /** Starts writes whose replies are lost. The clerk retries them only after everything else in the step. */
 async function beginRetried(stage: Stage, keys: readonly string[]): Promise<StartedTask> {
   const { cluster, hasTransactions } = stage;
-  const [machine, kept] = [cluster.client(1), new ClerkCache()];
-  await stage.run(machine, 'a look', 1, async (one) => void (await kept.of(one).get(keys[0] ?? '')));
+  const [machine, clerks] = [cluster.client(1), new ClerkCache()];
+  await stage.run(machine, 'a look', 1, async (one) => void (await clerks.of(one).get(keys[0] ?? '')));
   return stage.beginUnanswered(machine, `${keys.length} writes at once`, async (one) => {
-    const clerk = kept.of(one);
+    const clerk = clerks.of(one);
     await Promise.all(
       keys.map((key, place) => {
         const value = cluster.token();

@@ -104,16 +104,16 @@ export async function beginInterrupted(stage: Stage, owners: Owners): Promise<In
     const others = ALL_SHARDS.filter((one) => owners.of(one) !== owners.of(first));
     return [first, others[i % others.length] ?? 0].map((one, side) => stage.key(one, `cut${i}-${side}-`));
   });
-  const [machine, kept] = [cluster.client(2), new ClerkCache()];
+  const [machine, clerks] = [cluster.client(2), new ClerkCache()];
   await stage.run(machine, 'a look', ALL_SHARDS.length, async (one) => {
-    await forEach(ALL_SHARDS, (each) => kept.of(one).get(stage.key(each, 'cut')));
+    await forEach(ALL_SHARDS, (each) => clerks.of(one).get(stage.key(each, 'cut')));
   });
   stage.useNetwork({ groupsApartMs: APART_MS });
   let answered = 0;
   const begun = await cluster.begin(machine, `${interrupted} transactions at once`, async (one) => {
     await Promise.all(
       pairs.map(async (keys) => {
-        await kept.of(one).transact([], writesTo(stage, keys));
+        await clerks.of(one).transact([], writesTo(stage, keys));
         answered++;
       }),
     );

@@ -9,7 +9,7 @@ import { buildFolder, MODULES, runJob, toNodeModule, unexecutedLines } from '../
 import { dependencyFolder } from '../../../src/repo.ts';
 import { digestSources } from '../../../src/submission/sources.ts';
 import { build, bundle, echoLab, folderOf, jobFor, logsOf, runOne } from '../../run/echo.ts';
-import { withKeptChild } from '../../run/kept-children.ts';
+import { withIdleChild } from '../../run/kept-children.ts';
 
 const IMPORTS = `import assert from 'node:assert/strict';
 import { EventEmitter, on, once } from 'node:events';
@@ -124,7 +124,7 @@ describe('reports', () => {
 
   it("list only the student's unexecuted lines", async () => {
     const job = await jobFor(solution(`if (host.id === 'n9')\nassert.fail();\nsay(new PQueue().size);`));
-    const { rows } = await withKeptChild((keeper) =>
+    const { rows } = await withIdleChild((keeper) =>
       runJob({ ...job, tellPlaces: true }, () => undefined, { keeper }),
     );
     const executed = new Set(rows.flatMap(({ places = [] }) => places));
@@ -183,11 +183,11 @@ describe('a bundle', () => {
     const module = { exports: (_api: object) => ({ default: (_host: object) => Promise.resolve() }) };
     const code = await bundle(solution(`say(await new PQueue().add(() => sleep(1, 'real')));`));
     compileFunction(toNodeModule(code), ['module'])(module);
-    const said: string[] = [];
+    const messages: string[] = [];
     await module
       .exports({})
-      .default({ clock: { now: () => 0 }, log: { info: (text: string) => said.push(text) } });
-    expect(said).toEqual(['0 real']);
+      .default({ clock: { now: () => 0 }, log: { info: (text: string) => messages.push(text) } });
+    expect(messages).toEqual(['0 real']);
   });
 });
 

@@ -52,10 +52,10 @@ export function notesBehind(run: FailedRun<unknown>, story: Story): PickedNote[]
   const picked = [origin, ...ofSteps.filter((note) => !isCopyOf(origin, note))].filter(isDefined);
   const direct = oncePerLine(picked).slice(0, MAX_NOTES);
   const setbacks = direct.map((note) => setbackBefore(run, notes, note)).filter(isDefined);
-  const accusation = accusationIn(run, story);
+  const suspectStep = accusationIn(run, story);
   // A save isn't among the notes, and has no history.
   const changes = direct.filter((note) => notes.includes(note));
-  const suspect = accusation && suspectAmong(changes, accusation);
+  const suspect = suspectStep && suspectAmong(changes, suspectStep);
   return oncePerLine([...direct, ...setbacks]).map((note) => ({
     ...note,
     order: orderOf(note, notes),

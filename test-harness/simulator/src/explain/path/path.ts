@@ -88,15 +88,15 @@ export function whyPath(
 ): WhyStep[] {
   const story = storyOf(trace, states, explanation, phrases, hints);
   if (story === undefined) return [];
-  const found = applyRules(story);
-  const best = chooseBest(story, found);
+  const evidence = applyRules(story);
+  const best = chooseBest(story, evidence);
   const chosen = [...best, ...hiddenRestarts(story, best)].slice(0, MAX_CAUSES);
 
   const steps: WhyStep[] = [];
   for (const [i, work] of chosen.entries()) {
     // One step describes all of a node's simultaneous faults, so a second step would repeat it.
     const isCovered = chosen.slice(0, i).some((other) => areSimultaneousFaults(work.opener, other.opener));
-    if (!isCovered) steps.push(stepOf(story, work, found.get(work)));
+    if (!isCovered) steps.push(stepOf(story, work, evidence.get(work)));
   }
   steps.sort((a, b) => a.sequence - b.sequence);
   return [...steps, lastStep(story)];
@@ -139,8 +139,8 @@ function addClue(found: Map<WorkItem, Evidence>, { work, note, worth = 1 }: Clue
 }
 
 /** Returns the work items with the highest weights, but only a few of each kind. */
-function chooseBest(story: Story, found: EvidenceByWork): WorkItem[] {
-  const ranked = [...found].sort(([, a], [, b]) => b.weight - a.weight);
+function chooseBest(story: Story, evidence: EvidenceByWork): WorkItem[] {
+  const ranked = [...evidence].sort(([, a], [, b]) => b.weight - a.weight);
   const chosen: WorkItem[] = [];
   const countsByKind = new Map<string, number>();
   for (const [work, { weight }] of ranked) {

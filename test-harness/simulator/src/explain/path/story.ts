@@ -30,8 +30,8 @@ export interface Evidence {
 /** The work items found so far. */
 export type EvidenceByWork = ReadonlyMap<WorkItem, Evidence>;
 
-/** Looks for one kind of clue. `found` has the results of the earlier stages. */
-export type Rule = (story: Story, found: EvidenceByWork) => Iterable<Clue>;
+/** Looks for one kind of clue. `evidence` has the results of the earlier stages. */
+export type Rule = (story: Story, evidence: EvidenceByWork) => Iterable<Clue>;
 
 /** A failed run, prepared for the rules. */
 export interface Story {

@@ -24,10 +24,10 @@ export interface LockChain {
 
 const GRAVEST_FIRST = ['cycle', 'returned', 'blocked'] as const;
 
-/** Returns the jams that can have caused a failure: the gravest first, and among those the oldest. */
+/** Returns the chains that can have caused a failure: the gravest first, and among those the oldest. */
 export function lockChainsIn(run: FailedRun<unknown>): LockChain[] {
   const { violation, locks = [] } = run;
-  const jams: LockChain[] = [];
+  const chains: LockChain[] = [];
   for (const { node, isUp, waits } of locks) {
     // A stuck server can't make another one break a safety rule.
     if (violation.kind !== 'liveness' && violation.node !== node) continue;
@@ -45,31 +45,31 @@ export function lockChainsIn(run: FailedRun<unknown>): LockChain[] {
         const link = { wait, holder };
         const next = byGoroutine.get(holder.goroutine);
         const start = path.findIndex((earlier) => earlier.wait === next);
-        if (next === wait) jams.push({ node, kind: 'cycle', links: [link] });
-        else if (start >= 0) jams.push({ node, kind: 'cycle', links: [link, ...path.slice(start)] });
+        if (next === wait) chains.push({ node, kind: 'cycle', links: [link] });
+        else if (start >= 0) chains.push({ node, kind: 'cycle', links: [link, ...path.slice(start)] });
         else if (next !== undefined) follow(next, [...path, link]);
-        else if (holder.now !== 'returned') jams.push({ node, kind: 'blocked', links: [link] });
+        else if (holder.now !== 'returned') chains.push({ node, kind: 'blocked', links: [link] });
         // A goroutine may leave it to another one to unlock.
-        else if (isOld(holder.since)) jams.push({ node, kind: 'returned', links: [link] });
+        else if (isOld(holder.since)) chains.push({ node, kind: 'returned', links: [link] });
       }
     };
     for (const wait of waits) if (isOld(wait.since)) follow(wait, []);
   }
   const rank = ({ kind }: LockChain): number => GRAVEST_FIRST.indexOf(kind);
-  return jams.sort((a, b) => rank(a) - rank(b) || beganAt(a).atMs - beganAt(b).atMs);
+  return chains.sort((a, b) => rank(a) - rank(b) || beganAt(a).atMs - beganAt(b).atMs);
 }
 
-/** Returns the start of a jam's first wait. */
+/** Returns the start of a chain's first wait. */
 export function beganAt({ links }: LockChain): Stamp {
   return links
     .map(({ wait }) => wait.since)
     .reduce((first, since) => (since.atMs < first.atMs ? since : first));
 }
 
-/** Returns a jam that can never end, if a test has waited in vain. */
+/** Returns a chain that can never end, if a test has waited in vain. */
 export function deadlockIn(run: FailedRun<unknown>): LockChain | undefined {
-  const [jam] = run.violation.kind === 'liveness' ? lockChainsIn(run) : [];
-  return jam?.kind === 'blocked' ? undefined : jam;
+  const [chain] = run.violation.kind === 'liveness' ? lockChainsIn(run) : [];
+  return chain?.kind === 'blocked' ? undefined : chain;
 }
 
 /** True if an open wait has lasted too long. On a node that the test paused, correct code waits that long too. */

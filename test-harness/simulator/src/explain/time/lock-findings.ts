@@ -30,8 +30,8 @@ export function lockFindings(run: FailedRun<unknown>): Finding[] {
     // A stuck server can't make another one break a safety rule.
     if (violation.kind !== 'liveness' && violation.node !== node) continue;
     if (countUnanswered(run, node, atMs) === 0) continue;
-    const jam = lockChainsIn(run).find((one) => one.node === node);
-    return [describeLockUp(run, wait, jam)];
+    const chain = lockChainsIn(run).find((one) => one.node === node);
+    return [describeLockUp(run, wait, chain)];
   }
   return [];
 }
@@ -41,12 +41,12 @@ function countUnanswered(run: FailedRun<unknown>, server: NodeId, sinceMs: numbe
   return requests.filter(({ call }) => call.reply === undefined).length;
 }
 
-function describeLockUp(run: FailedRun<unknown>, lock: Stamp, jam: LockChain | undefined): Finding {
+function describeLockUp(run: FailedRun<unknown>, lock: Stamp, chain: LockChain | undefined): Finding {
   const { violation, waits = [] } = run;
   const { node, atMs } = lock;
   const count = countUnanswered(run, node, atMs);
-  const { summary, evidence } = jam
-    ? describeLockChain(run, jam)
+  const { summary, evidence } = chain
+    ? describeLockChain(run, chain)
     : { summary: say('stuck', { node }), evidence: [] };
   const title = violation.property === 'no deadlock' ? violation.property : 'stuck on a lock';
   // A nil channel is a proven cause, so it opens the report instead.
@@ -54,7 +54,7 @@ function describeLockUp(run: FailedRun<unknown>, lock: Stamp, jam: LockChain | u
   return {
     summary,
     evidence: [...evidence, count > 0 && say('unanswered', { node, count })],
-    wrong: hasNilChannel && jam?.kind !== 'cycle' ? undefined : { title, at: lock },
+    wrong: hasNilChannel && chain?.kind !== 'cycle' ? undefined : { title, at: lock },
     stall: { kind: 'stall', sinceMs: atMs, waiting: [node] },
   };
 }

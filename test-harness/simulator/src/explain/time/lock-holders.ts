@@ -9,18 +9,18 @@ import { lockChainsIn, type LockChain, type Link } from './lock-chains.ts';
 
 /** Names the holder behind the gravest long wait for a lock, on a node that may still answer other requests. */
 export function heldLock(run: FailedRun<unknown>): Finding[] {
-  const [jam] = run.violation.kind === 'liveness' ? lockChainsIn(run) : [];
-  return jam === undefined ? [] : [describeLockChain(run, jam)];
+  const [chain] = run.violation.kind === 'liveness' ? lockChainsIn(run) : [];
+  return chain === undefined ? [] : [describeLockChain(run, chain)];
 }
 
 /** Returns a summary, and rows for each lock: who took it, who waits for it, and what its holder is doing. */
 export function describeLockChain(
   run: FailedRun<unknown>,
-  jam: LockChain,
+  chain: LockChain,
 ): { summary: Sentence; evidence: Evidence[] } {
-  const evidence = jam.links.flatMap((link) => describeLink(jam, link));
-  const [{ holder }] = jam.links;
-  if (jam.kind === 'blocked' && holder.now !== 'returned') {
+  const evidence = chain.links.flatMap((link) => describeLink(chain, link));
+  const [{ holder }] = chain.links;
+  if (chain.kind === 'blocked' && holder.now !== 'returned') {
     const { on, stack } = holder.now;
     const what = say('lock/holder waits', {
       goroutine: holder.goroutine,
@@ -28,14 +28,14 @@ export function describeLockChain(
     });
     const own = run.waits?.find(
       ({ node, atMs, lines, ended }) =>
-        node === jam.node &&
+        node === chain.node &&
         ended === undefined &&
         atMs >= holder.since.atMs &&
         lines[0]?.id === stack[0]?.id,
     );
     evidence.push(rowAt(own?.atMs ?? run.endMs, stack, what));
   }
-  return { summary: summaryOf(jam), evidence };
+  return { summary: summaryOf(chain), evidence };
 }
 
 function summaryOf({ node, kind, links }: LockChain): Sentence {

@@ -284,7 +284,11 @@ export function handoutsOf(
     for (const name of readdirSync(lab.folder).filter(isOfHandout)) {
       const text = readText(join(lab.folder, name));
       const language = languageNamed(name.split('.')[1] ?? '') ?? 'en';
-      const own = { ...setting, terms: terms.get(lab.id), say: (one: Text) => translate(one, language) };
+      const own = {
+        ...setting,
+        terms: terms.get(lab.id),
+        translate: (one: Text) => translate(one, language),
+      };
       texts.set(`labs/${lab.id}/${name}`, name.endsWith('.md') ? courseHandout(text, lab, own) : text);
     }
   }

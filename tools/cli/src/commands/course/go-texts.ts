@@ -71,7 +71,7 @@ export function withLinksToGo(texts: Texts): Texts {
 }
 
 function readme({ labs, terms, year, language }: GoCourse): string {
-  const say = (text: Text): string => translate(text, language);
+  const localized = (text: Text): string => translate(text, language);
   const namesOf = (lab: string): string[] =>
     terms.get(lab)?.assignments?.map(({ assignment = lab }) => assignment) ?? [lab];
   const inGo = labs.filter(({ id }) => goFolders(id, year).length > 0);
@@ -80,7 +80,7 @@ function readme({ labs, terms, year, language }: GoCourse): string {
       ? [fileName('go', language), goFolders(lab.id, year)]
       : [fileName('README', language), [`work/${lab.id}/${lab.entry}`]];
     const commands = namesOf(lab.id).map((name) => `npx lockstep test ${name}`);
-    return `| [${say(lab.title)}](labs/${lab.id}/${page}) | ${codeList(code)} | ${codeList(commands)} |`;
+    return `| [${localized(lab.title)}](labs/${lab.id}/${page}) | ${codeList(code)} | ${codeList(commands)} |`;
   });
   const [first = SAMPLE_NAME] = inGo.flatMap(({ id }) => namesOf(id));
   const page = readText(join(REPO_ROOT, docsPath('go-course', language)));
@@ -89,7 +89,7 @@ function readme({ labs, terms, year, language }: GoCourse): string {
     .replaceAll('(go.md', `(${docsPath('go', language)}`)
     .replace(SAMPLE_ROW, () => rows.join('\n'));
   const onTypeScript = inGo.length === labs.length ? '' : page.slice(page.lastIndexOf('\n## ') + 1);
-  return `# ${say('Distributed systems: the labs')}\n\n${body}${onTypeScript}`.trimEnd() + '\n';
+  return `# ${localized('Distributed systems: the labs')}\n\n${body}${onTypeScript}`.trimEnd() + '\n';
 }
 
 /** A course has no global command, and none of the pages that `docs/go.md` links to. */
@@ -102,7 +102,7 @@ function referencePage(language: Language): string {
 
 /** MIT's handout describes the work, so this page has only what the course adds to it. */
 function labPage({ id, title, layers }: LabInfo, { terms, year, language }: GoCourse): string {
-  const say = (text: Text): string => translate(text, language);
+  const localized = (text: Text): string => translate(text, language);
   const stated = terms.get(id);
   const own = stated && withoutLayerRules(stated, layers);
   const [folders, readmeFile] = [codeList(goFolders(id, year)), fileName('README', language)];
@@ -115,9 +115,11 @@ function labPage({ id, title, layers }: LabInfo, { terms, year, language }: GoCo
     ...sentencesOf(own, 'rules'),
     ...(layers.length > 0 ? ['The grader uses your own Raft, so a bug in it can cost points here too.'] : []),
   ];
-  const list = facts.map((fact) => `- ${say(fact)}\n`).join('') + assignmentsText(own, say);
-  const other = say(msg`The grader also accepts TypeScript, which has [its own handout](${readmeFile}).`);
-  return `# ${say(title)}\n\n${list}\n${other}\n`;
+  const list = facts.map((fact) => `- ${localized(fact)}\n`).join('') + assignmentsText(own, localized);
+  const other = localized(
+    msg`The grader also accepts TypeScript, which has [its own handout](${readmeFile}).`,
+  );
+  return `# ${localized(title)}\n\n${list}\n${other}\n`;
 }
 
 /** The setting `layers` applies only to TypeScript. A store in Go runs on the Raft that it imports. */

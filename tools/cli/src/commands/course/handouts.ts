@@ -24,7 +24,7 @@ export interface HandoutSetting {
   readonly lacks: readonly string[];
   readonly terms: CourseTerms | undefined;
   /** Translates into the handout's language. */
-  readonly say: (text: Text) => string;
+  readonly translate: (text: Text) => string;
 }
 
 /** Reports whether a file in a lab's folder is a handout, in any language, or one of its pictures. */
@@ -74,7 +74,7 @@ const PARTS_TABLE = /(?:^\|.*\n)*^\| A \|.*\n(?:\|.*\n)*/m;
 
 /** Returns the handout as the students of a course get it. */
 export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetting): string {
-  const { labs, references, lacks, terms, say } = setting;
+  const { labs, references, lacks, terms, translate } = setting;
   const standIns = terms?.standIns ?? {};
   const ownLayers = lab.layers
     .flatMap((id) => (references.includes(id) ? [] : (standIns[id] ?? id)))
@@ -93,7 +93,7 @@ export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetti
   const kept = new Set(graded.flatMap(({ tests }) => tests.map(({ id }) => id)));
   const dropped = lab.parts.flatMap(({ tests }) => tests.flatMap(({ id }) => (kept.has(id) ? [] : [id])));
   if (terms !== undefined)
-    text = withTerms(withoutTests(withParts(text, lab, graded, say), dropped), terms, say);
+    text = withTerms(withoutTests(withParts(text, lab, graded, translate), dropped), terms, translate);
   const notes = [
     ...Object.entries(standIns).map(
       ([id, own]) =>
@@ -107,7 +107,7 @@ export function courseHandout(stock: string, lab: LabInfo, setting: HandoutSetti
       ? ['This course leaves out some of the tests that this handout mentions.']
       : []),
   ];
-  const list = notes.map((note) => `- ${say(note)}\n`).join('') + assignmentsText(terms, say);
+  const list = notes.map((note) => `- ${translate(note)}\n`).join('') + assignmentsText(terms, translate);
   return list === '' ? text : text.replace(PARTS_TABLE, (table) => `${table}\n${list}`);
 }
 
@@ -120,11 +120,14 @@ function withStandIn(text: string, [id, own]: readonly [string, string]): string
 }
 
 /** Returns the rules that only some assignments have, and then the table of assignments. */
-export function assignmentsText(terms: CourseTerms | undefined, say: HandoutSetting['say']): string {
+export function assignmentsText(
+  terms: CourseTerms | undefined,
+  translate: HandoutSetting['translate'],
+): string {
   if (terms?.assignments === undefined) return '';
   const rules = terms.assignments.flatMap((one) =>
     sentencesOf(one, 'rules').flatMap((rule) =>
-      terms.rules.includes(String(rule)) ? [] : `- \`${one.assignment}\`: ${say(rule)}`,
+      terms.rules.includes(String(rule)) ? [] : `- \`${one.assignment}\`: ${translate(rule)}`,
     ),
   );
   const rows = terms.assignments
@@ -133,8 +136,8 @@ export function assignmentsText(terms: CourseTerms | undefined, say: HandoutSett
       ({ name, parts, points, due }) =>
         `| \`${name}\` | ${parts.join(', ')} | ${marked(`worth-${name}`, points)} | ${marked(`due-${name}`, due)} |`,
     );
-  const table = [say('| assignment | parts | points | due |'), '|---|---|---|---|', ...rows];
-  const usage = say(
+  const table = [translate('| assignment | parts | points | due |'), '|---|---|---|---|', ...rows];
+  const usage = translate(
     'Test an assignment with `npx lockstep test NAME`, and pack it with `npx lockstep submit NAME`.',
   );
   return [...rules, '', ...table, '', '<!-- terminal -->', '', usage, '', '<!-- /terminal -->', ''].join(
@@ -147,7 +150,7 @@ function withParts(
   text: string,
   lab: LabInfo,
   graded: readonly PartInfo[],
-  say: HandoutSetting['say'],
+  translate: HandoutSetting['translate'],
 ): string {
   const last = lab.parts.findLastIndex(({ id }) => graded.some((part) => part.id === id));
   // With only another language's tests, the settings say nothing about these parts.
@@ -162,7 +165,7 @@ function withParts(
         return all.replace(PARTS_TABLE, (table) => table.replace(row, '')).replace(section, '');
       const tests = graded.find((part) => part.id === id)?.tests ?? [];
       const points = Number(formatPoints(tests.reduce((sum, test) => sum + test.points, 0)));
-      const worth = say(points === 0 ? 'no points' : pluralize(points, 'point'));
+      const worth = translate(points === 0 ? 'no points' : pluralize(points, 'point'));
       return all
         .replace(PARTS_TABLE, (table) =>
           table.replace(row, (_, start: string) => `${start}${marked(`points-${id}`, points)} |\n`),
@@ -199,16 +202,23 @@ function withoutTests(text: string, dropped: readonly string[]): string {
 }
 
 /** Adds the due date to the first table, and the hidden tests to the table of parts. */
-function withTerms(text: string, { due, hiddenPoints }: CourseTerms, say: HandoutSetting['say']): string {
+function withTerms(
+  text: string,
+  { due, hiddenPoints }: CourseTerms,
+  translate: HandoutSetting['translate'],
+): string {
   const dated =
     due === undefined
       ? text
-      : text.replace(/^\|---\|---\|\n/m, (rule) => `${rule}| ${say('due')} | ${marked('due', due)} |\n`);
+      : text.replace(
+          /^\|---\|---\|\n/m,
+          (rule) => `${rule}| ${translate('due')} | ${marked('due', due)} |\n`,
+        );
   if (hiddenPoints === 0) return dated;
   return dated.replace(PARTS_TABLE, (table) => {
     const blanks = ' |'.repeat((/^\| A .*/m.exec(table)?.[0].split('|').length ?? 5) - 5);
     const points = marked('hidden', formatPoints(hiddenPoints));
-    return `${table}| | ${say("the grader's hidden tests")} |${blanks} ${points} |\n`;
+    return `${table}| | ${translate("the grader's hidden tests")} |${blanks} ${points} |\n`;
   });
 }
 

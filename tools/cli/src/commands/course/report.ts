@@ -40,25 +40,27 @@ export function reportTerms(
   read: ReadConfig | undefined,
   isUpdate: boolean,
 ): void {
-  const say = (text: Text): void => io.out(localize(io, text));
+  const print = (text: Text): void => io.out(localize(io, text));
   const listed = read?.config.labs;
   if (read === undefined && terms.size > 0)
-    say('The graded tests, points and due dates are unchanged. To change them, use --config.');
+    print('The graded tests, points and due dates are unchanged. To change them, use --config.');
   for (const { id } of labs) {
     const names = terms.get(id)?.assignments?.map(({ assignment }) => assignment);
-    if (names !== undefined) say(msg`Students see these assignments of ${id}: ${names.join(', ')}.`);
+    if (names !== undefined) print(msg`Students see these assignments of ${id}: ${names.join(', ')}.`);
     else if (read?.assignments !== undefined)
-      say(msg`${id} is in the course with the points that it had, but has no released assignment.`);
+      print(msg`${id} is in the course with the points that it had, but has no released assignment.`);
     else if (!terms.has(id) && (terms.size > 0 || read !== undefined))
-      say(msg`${id} has our points and no due date. To set yours, list it in grading.yaml and use --config.`);
+      print(
+        msg`${id} has our points and no due date. To set yours, list it in grading.yaml and use --config.`,
+      );
     else if (listed !== undefined && !(id in listed))
-      say(
+      print(
         msg`The settings don't list ${id}, so it keeps its points and due date. To remove it, delete
             labs/${id} and work/${id}, and update again.`,
       );
   }
   for (const id of Object.keys(listed ?? {}).filter((one) => isUpdate && !labs.some((lab) => lab.id === one)))
-    say(msg`The settings list ${id}, but the course doesn't have it yet. To release it, add --labs ${id}.`);
+    print(msg`The settings list ${id}, but the course doesn't have it yet. To release it, add --labs ${id}.`);
 }
 
 /**
@@ -72,25 +74,25 @@ export function reportCatalogues(
   today: ReadonlyMap<string, Catalogue>,
   hasSettings: boolean,
 ): void {
-  const say = (text: Text): void => io.out(localize(io, text));
+  const print = (text: Text): void => io.out(localize(io, text));
   const published = publicationsIn(terms);
   const outdated = published.filter(({ lab, catalogue }) => !isCurrent(catalogue, today.get(lab)));
   const names = outdated.map(({ lab, assignment = lab }) => assignment).join(', ');
   if (outdated.length > 0)
-    say(
+    print(
       msg`These keep the tests that they were published with, and newer tests are ungraded: ${names}. To
           grade one on the newer tests, add "testsFrom: ${lockstepVersion()}" to its settings.`,
     );
   for (const id of terms.keys()) {
     const [first, ...others] = published.flatMap(({ lab, catalogue }) => (lab === id ? catalogue : []));
     if (others.some(({ version }) => version !== first?.version))
-      say(
+      print(
         msg`The assignments of ${id} use different versions. A test that has changed its part may count
             twice, or never.`,
       );
   }
   if (!hasSettings && outdated.length > 0)
-    say(
+    print(
       'If there is no lock file beside your settings yet, update once with --config. The grader needs that file.',
     );
 }
@@ -103,44 +105,44 @@ export function reportUpdate(
   previous: PreviousCourse,
   { added, deleted, merged, conflicts, misstated }: Update,
 ): void {
-  const say = (text: Text): void => io.out(localize(io, text));
-  say(msg`Updated Lockstep, the suites and the handouts in ${shortPath(target)}.`);
-  if (merged.length > 0) say(msg`Kept your edits in ${merged.join(', ')}.`);
-  if (deleted.length > 0) say(msg`These files have changed, but stay deleted: ${deleted.join(', ')}.`);
+  const print = (text: Text): void => io.out(localize(io, text));
+  print(msg`Updated Lockstep, the suites and the handouts in ${shortPath(target)}.`);
+  if (merged.length > 0) print(msg`Kept your edits in ${merged.join(', ')}.`);
+  if (deleted.length > 0) print(msg`These files have changed, but stay deleted: ${deleted.join(', ')}.`);
   const isOfNewLab = (path: string): boolean =>
     labs.some((lab) => !previous.labs.includes(lab) && path.startsWith(`labs/${lab.id}/`));
   const others = added.filter((path) => !isOfNewLab(path));
-  if (others.length > 0) say(msg`Added these files: ${others.join(', ')}.`);
+  if (others.length > 0) print(msg`Added these files: ${others.join(', ')}.`);
   for (const { id } of previous.removed.filter((lab) => !labs.includes(lab)))
-    say(msg`Removed ${id} from the course, because you deleted its folders.`);
+    print(msg`Removed ${id} from the course, because you deleted its folders.`);
   for (const lab of labs) {
-    if (!previous.labs.includes(lab)) say(msg`Added ${lab.title}, with its starter in work/${lab.id}.`);
+    if (!previous.labs.includes(lab)) print(msg`Added ${lab.title}, with its starter in work/${lab.id}.`);
     else if (!existsSync(join(target, 'labs', lab.id, 'README.md')))
-      say(
+      print(
         msg`labs/${lab.id}/README.md is deleted, but the course still has that lab, so its site shows our
             handout.`,
       );
   }
   for (const { path, theirs, ours } of misstated)
-    say(mapText(msg`${path} says "${theirs}", but the grader goes by "${ours}".`, visibleLines));
+    print(mapText(msg`${path} says "${theirs}", but the grader goes by "${ours}".`, visibleLines));
   for (const [path, passages] of conflicts) {
     io.out('');
     if (!existsSync(join(target, path + CONFLICT))) {
-      say(msg`${path} still has the markers of a conflict.`);
+      print(msg`${path} still has the markers of a conflict.`);
       continue;
     }
-    say(
+    print(
       msg`Conflict: you and an update changed the same lines of ${path}. It has your version of those lines,
           and all other changes.`,
     );
     if (passages !== '') io.out(visibleLines(passages));
-    say(
+    print(
       msg`${path}${CONFLICT} shows both versions. Correct ${path} if you need to, and then delete
           ${path}${CONFLICT}.`,
     );
   }
   if (conflicts.size > 0) io.out('');
-  say(
+  print(
     conflicts.size > 0
       ? 'Resolve the conflicts before you commit.'
       : 'Commit and push the changes. Students then pull and run "npm install".',

@@ -159,24 +159,25 @@ function showSimilarity(
   { submissions, similarity: coverage = [] }: Results,
 ): void {
   const nameOf = (name: string): string => fullNameIn(submissions, name);
-  const say = (text: Text): string => localize(io, text);
+  const translate = (text: Text): string => localize(io, text);
   const list = (names: readonly string[]): string => shortList(io, names.map(nameOf), SIMILAR.names);
   const groups = groupsOf(pairs);
   io.out('');
-  io.out(say('Similar code'));
+  io.out(translate('Similar code'));
   for (const one of coverage) {
     const own = groups.filter(([{ lab }]) => lab === one.lab);
     const lines = own
       .slice(0, SIMILAR.groups)
-      .map((group) => describeGroup(group, { say, list: (all) => all.map(nameOf).join(', ') }));
+      .map((group) => describeGroup(group, { translate, list: (all) => all.map(nameOf).join(', ') }));
     if (own.length > lines.length)
-      lines.push(say(msg`${pluralize(own.length - lines.length, 'further group')} in the report`));
+      lines.push(translate(msg`${pluralize(own.length - lines.length, 'further group')} in the report`));
     if (own.length === 0 && one.compared.length > 0)
-      lines.push(say('No similar code was found in what was compared.'));
-    for (const line of [...lines, ...describeCoverage(one, { say, list })])
+      lines.push(translate('No similar code was found in what was compared.'));
+    for (const line of [...lines, ...describeCoverage(one, { translate, list })])
       io.out(visibleText(coverage.length > 1 ? `  ${one.lab}: ${line}` : `  ${line}`));
   }
-  if (groups.length > 0) io.out(say('The report shows the matches side by side. No points were changed.'));
+  if (groups.length > 0)
+    io.out(translate('The report shows the matches side by side. No points were changed.'));
 }
 
 function shortList(io: Io, names: readonly string[], most: number): string {

@@ -159,7 +159,7 @@ async function run(
   // Node lets the heap grow to several times the live data. The child processes need that memory.
   setFlagsFromString('--heap-growing-percent=30');
   const progress = new ClassProgress(io);
-  const say = (message: Text): void => io.err(`lockstep: ${visibleText(localize(io, message))}`);
+  const print = (message: Text): void => io.err(`lockstep: ${visibleText(localize(io, message))}`);
   progress.line(
     localize(
       io,
@@ -173,7 +173,7 @@ async function run(
   if (submissions.length > 1)
     io.err(localize(io, msg`results so far: ${join(options.out, 'unfinished/report.html')}`));
   try {
-    return await withGradingBackend(options, labs, say, (engine, pace) =>
+    return await withGradingBackend(options, labs, print, (engine, pace) =>
       gradeIntoFolder(withOwnLayers(withControlRuns(engine), grading), labs, submissions, grading, folder, {
         ...pace,
         signal: pace.signal === undefined ? signal : AbortSignal.any([signal, pace.signal]),
@@ -186,8 +186,8 @@ async function run(
         keepsPrivateRuns: process.env['GITHUB_ACTIONS'] !== 'true',
         isStoredOnly: options.storedOnly === true,
         isFresh: options.fresh === true,
-        onSetAside: say,
-        onWait: say,
+        onSetAside: print,
+        onWait: print,
         progress,
         ...(options.ndjson === true
           ? { onResult: (result) => io.out(JSON.stringify(rowInEnglish(result))) }

@@ -95,7 +95,7 @@ function timeLeft(done: number, rest: number, elapsedMs: number): number | undef
 export function describeProgress(
   progress: JobProgress,
   leftMs: number | undefined,
-  say: (text: Text) => string = String,
+  translate: (text: Text) => string = String,
 ): string {
   const { map, reduce, inputBytes, workers } = progress;
   const phase = (name: string, { done, total, running }: JobProgress['map']): Text => {
@@ -114,6 +114,6 @@ export function describeProgress(
     left,
   ]
     .filter((part) => part !== '')
-    .map(say)
-    .join(say(', '));
+    .map(translate)
+    .join(translate(', '));
 }

@@ -64,8 +64,8 @@ export async function mrRun(
         options: set,
         signal,
         events: {
-          started: (found, committed) => {
-            if (found === 'unfinished')
+          started: (folderState, committed) => {
+            if (folderState === 'unfinished')
               progress.line(
                 localize(
                   io,
@@ -78,8 +78,8 @@ export async function mrRun(
               localize(io, 'another version wrote these outputs; running the job again to check them'),
             ),
           progress: (news) => progress.show(news),
-          died: (id, ending) =>
-            progress.line(localize(io, msg`restarting ${id}: ${describeProcessExit(ending)}`)),
+          died: (id, exit) =>
+            progress.line(localize(io, msg`restarting ${id}: ${describeProcessExit(exit)}`)),
         },
       }),
     );
@@ -122,12 +122,12 @@ function report(io: Io, outcome: JobOutcome, options: MrRunOptions, ms: number):
   }
   const { green, red, yellow, dim } = io.colors;
   const { out, reduce } = options;
-  const say = (paint: (text: string) => string, end: string, more: Text): void =>
+  const print = (paint: (text: string) => string, end: string, more: Text): void =>
     io.out(`${paint(localize(io, end))}  ${localize(io, more)}`);
 
   switch (outcome.end) {
     case 'finished-before':
-      say(green, 'finished before', msg`all outputs are already in ${out}; nothing to do`);
+      print(green, 'finished before', msg`all outputs are already in ${out}; nothing to do`);
       break;
     case 'succeeded': {
       const bytes = outcome.progress?.inputBytes.total ?? 0;
@@ -140,15 +140,15 @@ function report(io: Io, outcome: JobOutcome, options: MrRunOptions, ms: number):
         reduce === 1
           ? msg`1 output in ${out}; ${size} in ${seconds} s, ${speed}/s`
           : msg`${reduce} outputs in ${out}; ${size} in ${seconds} s, ${speed}/s`;
-      say(green, 'done', summary);
+      print(green, 'done', summary);
       break;
     }
     case 'failed':
-      say(red, 'failed', outcome.failure ?? 'reason unknown');
+      print(red, 'failed', outcome.failure ?? 'reason unknown');
       if (isFullDisk(outcome.failure?.toString())) io.out(localize(io, FULL_DISK));
       break;
     case 'interrupted':
-      say(
+      print(
         yellow,
         'interrupted',
         msg`${outcome.committed} of ${reduce} outputs in ${out} are complete; run the same command to resume`,

@@ -31,9 +31,9 @@ export async function makeWork(io: Io, labId: string, folder: string | undefined
   const lab = findLab(await usableLabs(), labId);
   const target = resolve(folder ?? join(workRoot(), workFolder(lab)));
   refuseFile(target);
-  const written = writeWork(io, target, lab);
-  if (written.added.includes(lab.entry)) startProgress(lab, target);
-  showWritten(io, target, written);
+  const outcomes = writeWork(io, target, lab);
+  if (outcomes.added.includes(lab.entry)) startProgress(lab, target);
+  showWritten(io, target, outcomes);
   // That folder may hold a student's solution, so it can't serve as the starter.
   if (target !== resolve(workFolder(lab)) && editedStarter('.', lab) !== undefined)
     io.out(
@@ -54,7 +54,7 @@ export async function makeWork(io: Io, labId: string, folder: string | undefined
   showVitestAdvice(io, lab, target);
   const [first] = handoutToPrint(io, lab) === undefined ? [] : readSteps(lab, io.page?.tag);
   // Someone who only updates a folder's settings is further along.
-  if (first !== undefined && written.added.includes(lab.entry)) beginStep(io, lab, first, target);
+  if (first !== undefined && outcomes.added.includes(lab.entry)) beginStep(io, lab, first, target);
   else showNext(io, lab, target);
   return EXIT.ok;
 }
@@ -125,8 +125,8 @@ export async function makeSuite(io: Io, labId: string, folder = `suites/${labId}
     'hidden.ts': asHiddenTest(sampleFor(io, lab)),
     'tsconfig.json': suiteSettings(lab, target, REPO_ROOT),
   };
-  const written = addFiles(target, files, { isPrivate: true });
-  showWritten(io, target, written);
+  const outcomes = addFiles(target, files, { isPrivate: true });
+  showWritten(io, target, outcomes);
   io.out(localize(io, msg`Next: write tests in ${join(shortPath(target), 'hidden.ts')}, and run`));
   const file = shellWord(join(shortPath(target), 'hidden.ts'));
   const work = resolve(begunWork(lab));
@@ -146,12 +146,12 @@ export async function addOwnTest(io: Io, labId: string, folder: string | undefin
           ${nextCommand(io, `new ${lab.id} ${shown}`)}`,
     );
   const sample = 'tests/first.lockstep.ts';
-  const written = addFiles(target, {
+  const outcomes = addFiles(target, {
     [sample]: sampleFor(io, lab),
     'tests/tsconfig.json': suiteSettings(lab, join(target, 'tests'), REPO_ROOT),
     ...vitestFiles(lab, target),
   });
-  showWritten(io, target, written);
+  showWritten(io, target, outcomes);
   io.out(localize(io, msg`Next: write tests in ${join(shortPath(target), sample)}, and run`));
   io.out(`  ${nextCommand(io, `test ${lab.id} --impl ${shown} --part ${OWN_PART}`)}`);
   return EXIT.ok;

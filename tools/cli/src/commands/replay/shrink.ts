@@ -129,7 +129,7 @@ function isSmaller({ before, after }: ShrinkResult): boolean {
 }
 
 /** Returns a function that prints progress from time to time. */
-function progressPrinter(io: Pick<Io, 'err' | 'say'>): (progress: ShrinkProgress) => void {
+function progressPrinter(io: Pick<Io, 'err' | 'translate'>): (progress: ShrinkProgress) => void {
   let printed = { runs: 0, atMs: performance.now() };
   return (progress) => {
     const now = { runs: progress.runs, atMs: performance.now() };

@@ -79,36 +79,40 @@ export async function answer(io: Io, paths: readonly string[], options: AnswerOp
   const command = needsFile
     ? `npx lockstep replay ${basename(file)} ${localOptions({ ...lab, below: {} })}`
     : gradedReplay(lab, test.id, seed, failure.traceHash);
-  const say = (text: Text): void => io.out(visibleText(localize(io, text)));
+  const print = (text: Text): void => io.out(visibleText(localize(io, text)));
   io.out(
     visibleText(`${fullName(row)}, ${test.id}: ${causeOf(chosen.failure, (text) => localize(io, text))}`),
   );
-  for (const one of lab.deductions ?? []) if (one.test === test.id) say(describeDeduction(one));
+  for (const one of lab.deductions ?? []) if (one.test === test.id) print(describeDeduction(one));
   const view = viewOfFailure(shown, isHidden ? [] : [{ name: 'Replay it', command }]);
-  writeWhole(pageOf(file), await renderRunPage(pageLanguageOptions(io).localizer?.sayRun(view) ?? view), {
-    isPrivate: true,
-  });
+  writeWhole(
+    pageOf(file),
+    await renderRunPage(pageLanguageOptions(io).localizer?.localizeRun(view) ?? view),
+    {
+      isPrivate: true,
+    },
+  );
   if (needsFile) writeWhole(file, toJson(shown), { isPrivate: true });
-  say(msg`Send the student: ${[pageOf(file), ...(needsFile ? [file] : [])].map(shortPath).join(', ')}`);
+  print(msg`Send the student: ${[pageOf(file), ...(needsFile ? [file] : [])].map(shortPath).join(', ')}`);
   if (isHidden)
-    say(
+    print(
       "The student doesn't have this hidden test, and can't replay it. The page shows its events, but not its code.",
     );
   else {
-    say('The student can replay the run on the graded code with:');
+    print('The student can replay the run on the graded code with:');
     io.out(`  ${command}`);
     for (const id of lab.below === undefined ? Object.keys(failure.layers) : []) {
-      say(
+      print(
         msg`This run used our ${id}. If your course doesn't include it, the student can't repeat the run, and
             has only the page.`,
       );
-      say(
+      print(
         msg`"course --update --reference ${id}" includes it, but gives all students our compiled solution.`,
       );
     }
   }
   const others = all.filter((one) => one !== chosen).map((one) => one.test.id);
-  if (others.length > 0) say(msg`For another failure, add --test with one of: ${others.join(', ')}`);
+  if (others.length > 0) print(msg`For another failure, add --test with one of: ${others.join(', ')}`);
   return EXIT.ok;
 }
 

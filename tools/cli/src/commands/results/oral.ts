@@ -97,16 +97,16 @@ interface Asked {
 async function questionsOn(task: Task, name: string, result: LabResult): Promise<Asked[] | undefined> {
   const { io, runs: budget, signal } = task;
   const who = fullNameIn(task.results.submissions, name);
-  const say = (text: Text): void => io.out(visibleText(`${who}, ${result.lab}: ${localize(io, text)}`));
+  const print = (text: Text): void => io.out(visibleText(`${who}, ${result.lab}: ${localize(io, text)}`));
   try {
     const work = await workOf(task, name, result);
     if ('problem' in work) {
-      say(work.problem);
+      print(work.problem);
       return work.isError ? undefined : [];
     }
     const { findings, runs } = await findQuestions(work, budget, signal);
     if (signal.aborted) return undefined;
-    say(describeFindings(findings.length, runs));
+    print(describeFindings(findings.length, runs));
     return findings.map(({ removal: { file, line: from, lastLine: to }, failure, passed, tried }, i) => {
       const path = `failures/${safeFolderName(name)}/${result.lab}-${i + 1}.json`;
       const text = codeWithoutComments(work.files.get(file) ?? '');
@@ -115,7 +115,7 @@ async function questionsOn(task: Task, name: string, result: LabResult): Promise
       return { question: { lab: result.lab, file, text, from, to, ...answer, evidence }, failure, path };
     });
   } catch (error) {
-    if (!signal.aborted) say(msg`no questions, because of an error: ${firstLine(textOfError(error))}`);
+    if (!signal.aborted) print(msg`no questions, because of an error: ${firstLine(textOfError(error))}`);
     return undefined;
   }
 }

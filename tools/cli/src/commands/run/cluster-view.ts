@@ -45,7 +45,7 @@ export class ClusterView implements ClusterEvents {
   started(id: string, pid: number): void {
     const isNew = !this.#pids.has(id);
     this.#pids.set(id, pid);
-    if (!isNew) this.#say(msg`${id} is back as process ${pid}`);
+    if (!isNew) this.#print(msg`${id} is back as process ${pid}`);
   }
 
   listening(port: number, id: string): void {
@@ -62,19 +62,19 @@ export class ClusterView implements ClusterEvents {
       ? localize(this.#io, msg`${[...this.#pids.keys()].join(', ')} are in this process`)
       : processes.join(', ');
     for (const line of linesOf(text, this.#io.columns)) this.#line(line);
-    this.#say(msg`their disks are in ${this.#data}`);
+    this.#print(msg`their disks are in ${this.#data}`);
     const where = localize(this.#io, msg`connects to ${`${this.#host}:${port}`}`);
     this.#line(`${bold(`redis-cli -p ${port}`)} ${where}  ${dim(localize(this.#io, 'Ctrl-C stops'))}`);
   }
 
   leader(group: string, leader: Leader | undefined): void {
     this.#leaders.set(group, leader);
-    if (leader === undefined) return this.#say(msg`no leader for ${group}`);
+    if (leader === undefined) return this.#print(msg`no leader for ${group}`);
     const pid = this.#pids.get(leader.id);
     const { id, term } = leader;
-    if (pid === undefined) this.#say(msg`${id} leads ${group} in term ${term} (on another machine)`);
-    else if (pid === process.pid) this.#say(msg`${id} leads ${group} in term ${term}`);
-    else this.#say(msg`${id} leads ${group} in term ${term} (process ${pid})`);
+    if (pid === undefined) this.#print(msg`${id} leads ${group} in term ${term} (on another machine)`);
+    else if (pid === process.pid) this.#print(msg`${id} leads ${group} in term ${term}`);
+    else this.#print(msg`${id} leads ${group} in term ${term} (process ${pid})`);
   }
 
   answered(commands: number, clients: number): void {
@@ -84,15 +84,17 @@ export class ClusterView implements ClusterEvents {
     this.#clients = clients;
   }
 
-  died(id: string, ending: ProcessExit): void {
-    this.#say(msg`${id} stopped and will be restarted: ${describeProcessExit(ending)}`);
+  died(id: string, exit: ProcessExit): void {
+    this.#print(msg`${id} stopped and will be restarted: ${describeProcessExit(exit)}`);
   }
 
   keptDown(id: string): void {
-    this.#say(
+    this.#print(
       msg`${id} has lost its disk and stays down: on an empty disk, your Dynamo could lose new writes`,
     );
-    this.#say('to run all servers again, put that disk back and restart, or choose a new folder with --data');
+    this.#print(
+      'to run all servers again, put that disk back and restart, or choose a new folder with --data',
+    );
   }
 
   recovery(id: string, recovery: Recovery): void {
@@ -106,13 +108,13 @@ export class ClusterView implements ClusterEvents {
   group({ name, servers }: ReplicaGroup, isRunning: boolean): void {
     this.#leaders.delete(name);
     const processes = servers.map((id) => `${id} ${this.#pids.get(id)}`).join(', ');
-    if (isRunning) this.#say(msg`${name} is joining, with the processes ${processes}`);
-    else this.#say(msg`${name} has left; the folders of ${servers.join(', ')} are no longer needed`);
+    if (isRunning) this.#print(msg`${name} is joining, with the processes ${processes}`);
+    else this.#print(msg`${name} has left; the folders of ${servers.join(', ')} are no longer needed`);
   }
 
   shard({ shard, from, to, hasArrived }: ShardMove): void {
-    if (hasArrived) this.#say(msg`shard ${shard} has arrived in group ${to}`);
-    else this.#say(msg`shard ${shard} is moving from group ${from} to group ${to}`);
+    if (hasArrived) this.#print(msg`shard ${shard} has arrived in group ${to}`);
+    else this.#print(msg`shard ${shard} is moving from group ${from} to group ${to}`);
   }
 
   end(): void {
@@ -120,7 +122,7 @@ export class ClusterView implements ClusterEvents {
     this.#clear();
   }
 
-  #say(text: Text): void {
+  #print(text: Text): void {
     this.#line(localize(this.#io, text));
   }
 

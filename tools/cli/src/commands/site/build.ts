@@ -43,12 +43,12 @@ export async function buildSite(ids: readonly string[], hasSolutions: boolean): 
   for (const { lab, guide, recordings } of playgrounds) {
     data.set(playgroundAsset(lab), guide);
     // The catalogue has the recordings' translations.
-    for (const [id, take] of Object.entries(recordings))
-      data.set(playgroundAsset(lab, id), { ...take, phrases: [] });
+    for (const [id, run] of Object.entries(recordings))
+      data.set(playgroundAsset(lab, id), { ...run, phrases: [] });
     for (const { bug } of guide.challenges) if (bug !== undefined) shown.needBug(lab, bug);
   }
   const phrases = playgrounds.flatMap(({ recordings }) =>
-    Object.values(recordings).flatMap((take) => take.phrases),
+    Object.values(recordings).flatMap((run) => run.phrases),
   );
   for (const language of LANGUAGES)
     for (const [name, content] of textsIn(language, labs, shown, help, phrases, hasSolutions))

@@ -51,7 +51,7 @@ export function textsIn(
   hasSolutions = true,
 ): Map<string, object> {
   const io = localizerFor(language);
-  const say = (text: string): string => localize(io, text);
+  const translate = (text: string): string => localize(io, text);
   const documents = ['course', ...(hasSolutions ? [SHORT_COURSE] : []), 'go'].flatMap((name) => {
     const path = findDocument(name, language);
     return path === undefined ? [] : [{ name, path }];
@@ -61,17 +61,17 @@ export function textsIn(
   const settingOf = (name: string): Setting => ({
     route: routes.get(name) ?? '',
     routes,
-    say: (text) => siteWords(language)[text] ?? text,
-    actionOf: (command) => shown.actionOf(command, name, say),
+    translate: (text) => siteWords(language)[text] ?? text,
+    actionOf: (command) => shown.actionOf(command, name, translate),
     hasAsset: (asset) => help.has(asset),
   });
   const contentOf = (lab: LabInfo): LabContent => {
-    const [parts, starter] = [partsOf(lab, say), starterFiles(io, lab)];
+    const [parts, starter] = [partsOf(lab, translate), starterFiles(io, lab)];
     const [path, original] = [findHandout(lab, language), findHandout(lab)];
     const worked = hasSolutions ? workedOf(lab) : [];
-    const handout = { title: say(lab.title), path, original, parts, starter, worked };
+    const handout = { title: translate(lab.title), path, original, parts, starter, worked };
     const mistakes = hasSolutions ? explainedMistakes(lab.folder) : [];
-    const titles = language === 'en' ? [] : mistakes.map(({ title }) => [title, say(title)]);
+    const titles = language === 'en' ? [] : mistakes.map(({ title }) => [title, translate(title)]);
     return {
       ...renderHandout(handout, settingOf(lab.id)),
       parts,
@@ -86,7 +86,7 @@ export function textsIn(
   const catalogue: Catalogue = {
     labs: labs.map((lab) => ({
       id: lab.id,
-      title: say(lab.title),
+      title: translate(lab.title),
       entry: lab.entry,
       layers: lab.layers,
       standIns: lab.standIns,
@@ -97,7 +97,7 @@ export function textsIn(
       questions: questionsOf(contents.get(lab.id)),
       ...labFacts(lab.id, textOf(findHandout(lab)), textOf(findDocument('course', 'en'))),
     })),
-    demos: shown.demos(say),
+    demos: shown.demos(translate),
     stops: stops.flatMap(([, { stop }]) => stop ?? []),
     words: language === 'en' ? {} : { ...wordsOf(io, phrases), ...io.page?.words, ...siteWords(language) },
   };
@@ -138,14 +138,14 @@ function stopsOf(
   });
 }
 
-function partsOf({ firstSteps, parts }: LabInfo, say: (text: string) => string): Part[] {
+function partsOf({ firstSteps, parts }: LabInfo, translate: (text: string) => string): Part[] {
   return [...(firstSteps === undefined ? [] : [firstSteps]), ...parts].map((part) => ({
     id: part.id,
-    title: say(part.title),
+    title: translate(part.title),
     tests: part.tests.map(({ id, title, about, points, avoidable = [], general, safety }) => ({
       id,
-      title: say(title),
-      about: say(about),
+      title: translate(title),
+      about: translate(about),
       points: part === firstSteps ? 0 : points,
       avoidable,
       general,

@@ -8,7 +8,7 @@ import { chooseTests, type TestChoice } from '../../labs/choose.ts';
 import { DEMOS, type Demo } from '../../language/demos.ts';
 import { UsageError } from '../../terminal/exit.ts';
 
-type Say = (text: string) => string;
+type Translate = (text: string) => string;
 
 const TEXT = { type: 'string' } as const;
 const OPTIONS = { impl: TEXT, part: TEXT, patch: TEXT, seed: TEXT, test: TEXT, with: TEXT };
@@ -49,8 +49,8 @@ export class ShownRuns {
   }
 
   /** The demos that this edition can run. */
-  demos(say: Say): ShownRun[] {
-    return DEMOS.flatMap((demo) => this.#ofDemo(demo, say) ?? []);
+  demos(translate: Translate): ShownRun[] {
+    return DEMOS.flatMap((demo) => this.#ofDemo(demo, translate) ?? []);
   }
 
   /**
@@ -59,7 +59,7 @@ export class ShownRuns {
    * @param command the words after `npx lockstep`.
    * @param page the id of the lab whose handout has the command.
    */
-  actionOf(command: string, page: string, say: Say): Action | undefined {
+  actionOf(command: string, page: string, translate: Translate): Action | undefined {
     const { values, positionals } = parseArgs({ args: command.split(' '), options: OPTIONS, strict: false });
     const [name, subject = ''] = positionals;
     const { impl, part, patch, seed, test } = values as Partial<Record<keyof typeof OPTIONS, string>>;
@@ -68,7 +68,7 @@ export class ShownRuns {
       return subject === page && part?.length === 1 && values.with === undefined ? { part } : undefined;
     let show: ShownRun | undefined;
     const demo = DEMOS.find((one) => one.name === subject);
-    if (name === 'demo' && demo !== undefined) show = this.#ofDemo(demo, say);
+    if (name === 'demo' && demo !== undefined) show = this.#ofDemo(demo, translate);
     if (name === 'view' && lab !== undefined)
       show = this.#of(lab, undefined, [{ test: subject, seed: seed ?? '1' }]);
     if (name === 'test' && lab !== undefined && patch !== undefined) {
@@ -84,12 +84,12 @@ export class ShownRuns {
     return show === undefined ? undefined : { show };
   }
 
-  #ofDemo({ name, test, seed, bug, title, story, moral }: Demo, say: Say): ShownRun | undefined {
+  #ofDemo({ name, test, seed, bug, title, story, moral }: Demo, translate: Translate): ShownRun | undefined {
     const lab = this.#labs.find(({ id }) => test.startsWith(`${id}/`));
     const run = lab === undefined ? undefined : this.#of(lab, bug, [{ test, seed }]);
     return run === undefined
       ? undefined
-      : { ...run, name, title: say(title), story: [say(story), say(moral)] };
+      : { ...run, name, title: translate(title), story: [translate(story), translate(moral)] };
   }
 
   #of(lab: LabInfo, bug: string | undefined, runs: readonly RequestedRun[]): ShownRun | undefined {

@@ -69,9 +69,9 @@ export async function testSeveral(
       for (const lab of together) {
         if (lab !== together[0]) io.out('');
         const step = queued.get(lab) ?? (await prepare(lab, (suite) => runsOf(suite, keepers, signal)));
-        const tested = await showStep(io, lab, step, results, signal);
-        if (tested !== undefined) results.push(tested);
-        worst = worseOf(worst, tested?.status ?? EXIT.usage);
+        const outcome = await showStep(io, lab, step, results, signal);
+        if (outcome !== undefined) results.push(outcome);
+        worst = worseOf(worst, outcome?.status ?? EXIT.usage);
         if (signal.aborted || (options.bail && worst !== EXIT.ok)) break;
       }
     } finally {
@@ -126,9 +126,9 @@ async function showLast(
   const start = ran.find(({ failures }) => failures.length > 0);
   if (start !== undefined) await explainFirst(io, start, signal);
   const results: SuiteOutcome[] = [];
-  for (const tested of ran) results.push(await withRaces(io, tested, signal));
+  for (const outcome of ran) results.push(await withRaces(io, outcome, signal));
   showAll(io, [...labs.keys()], results);
-  for (const tested of results) await recordTested(tested, signal);
+  for (const outcome of results) await recordTested(outcome, signal);
   await showEnd(io, results, range, signal, start);
   const ours = [...labs].flatMap(([lab, { impl }]) => (impl === undefined ? lab : []));
   noteIfReference(io, ours, {});
@@ -152,14 +152,14 @@ async function showStep(
     return undefined;
   }
   const showTypeErrors = startTypeCheck(io, step.suite, signal);
-  const tested = await testOnce(io, step.suite, step.awaitRuns, signal);
-  await showTypeErrors(tested?.status === EXIT.failed);
-  if (tested === undefined) return undefined;
+  const outcome = await testOnce(io, step.suite, step.awaitRuns, signal);
+  await showTypeErrors(outcome?.status === EXIT.failed);
+  if (outcome === undefined) return undefined;
   const isFirstToFail = earlier.every(({ failures }) => failures.length === 0);
-  showCauses(io, tested.failures, isFirstToFail);
+  showCauses(io, outcome.failures, isFirstToFail);
   // The totals have to wait for a check that may cost points or fail the command.
   const racesCount = scoringOf(lab).raceCeiling !== undefined || step.suite.options.failOnRace === true;
-  const scored = racesCount ? await withRaces(io, tested, signal) : tested;
+  const scored = racesCount ? await withRaces(io, outcome, signal) : outcome;
   showTotals(io, scored);
   return withKnownFailures(io, scored, signal);
 }
@@ -195,9 +195,9 @@ function showAll(io: Io, labs: readonly LabInfo[], results: readonly SuiteOutcom
     { title: localize(io, 'first failure') },
   ];
   const rows = labs.map((lab) => {
-    const tested = results.find(({ suite }) => suite.lab === lab);
-    if (tested === undefined) return [lab.id, localize(io, 'not run'), '', ''];
-    const { tests, points } = tested.report;
+    const outcome = results.find(({ suite }) => suite.lab === lab);
+    if (outcome === undefined) return [lab.id, localize(io, 'not run'), '', ''];
+    const { tests, points } = outcome.report;
     const passed = tests.filter(({ status }) => status === 'pass').length;
     const [first] = inHandoutOrder(
       tests.filter(({ status }) => status === 'fail'),
@@ -205,14 +205,14 @@ function showAll(io: Io, labs: readonly LabInfo[], results: readonly SuiteOutcom
     );
     return [
       lab.id,
-      tested.isPartial ? localize(io, 'stopped early') : outOf(io, passed, tests.length),
-      tested.isPartial || points.possible === 0
+      outcome.isPartial ? localize(io, 'stopped early') : outOf(io, passed, tests.length),
+      outcome.isPartial || points.possible === 0
         ? ''
         : outOf(io, formatPoints(points.earned), formatPoints(points.possible)),
-      tested.failing[0]?.test ??
+      outcome.failing[0]?.test ??
         first?.id ??
-        tested.report.knownFailures?.[0]?.test ??
-        tested.report.raceCheck?.races.find(isMapRace)?.test ??
+        outcome.report.knownFailures?.[0]?.test ??
+        outcome.report.raceCheck?.races.find(isMapRace)?.test ??
         '',
     ];
   });

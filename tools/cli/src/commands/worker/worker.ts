@@ -22,8 +22,8 @@ export async function worker(io: Io, options: WorkerOptions): Promise<number> {
   const url = withPassword(queue, options);
   const { work } = await import('@lockstep/queue');
   const labs = await usableLabs();
-  const say = (sentence: Text): void => io.err(`lockstep: ${visibleText(localize(io, sentence))}`);
-  for (const line of describeSandbox()) say(line);
+  const print = (sentence: Text): void => io.err(`lockstep: ${visibleText(localize(io, sentence))}`);
+  for (const line of describeSandbox()) print(line);
   await interruptible((signal) =>
     withQueueErrors(() =>
       work(engine, {
@@ -31,9 +31,9 @@ export async function worker(io: Io, options: WorkerOptions): Promise<number> {
         labs,
         jobs,
         signal,
-        onNote: say,
+        onNote: print,
         onReady: () =>
-          say(
+          print(
             msg`waiting for work, up to ${pluralize(jobs, 'job')} at a time; Ctrl-C returns unfinished jobs
                 to the queue`,
           ),

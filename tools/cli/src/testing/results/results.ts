@@ -59,9 +59,9 @@ export async function testOnce(
   const { rows, internalError, defects, isFlooded = false } = outcome;
   if (internalError !== undefined && !signal.aborted) throw faultOf(internalError, defects);
   if (signal.reason === CODE_CHANGED) return undefined;
-  const unwritten = showsEveryPart(options) ? undefined : firstUnimplementedPart(loaded.lab, rows);
+  const unimplemented = showsEveryPart(options) ? undefined : firstUnimplementedPart(loaded.lab, rows);
   const isShown = ({ id }: { readonly id: string }): boolean =>
-    unwritten?.later.every((one) => one.id !== id) ?? true;
+    unimplemented?.later.every((one) => one.id !== id) ?? true;
   const scored = makeReport(loaded, tests, seeds, rows);
   const ordered = inHandoutOrder(tests.filter(isShown), readHandout(lab));
   const shortest = shortestFailures(ordered, rows).filter(({ test }) => test !== first?.test);
@@ -97,7 +97,7 @@ export async function testOnce(
   if (!signal.aborted) await showHiddenChecks(io, suite, report);
   showSkipped(io, loaded.lab, choiceOf(options));
   showCourseNotes(io, named);
-  if (unwritten !== undefined) showUnwritten(io, unwritten);
+  if (unimplemented !== undefined) showUnwritten(io, unimplemented);
   if (options.reached === true) showUnexecuted(io, loaded.bundle, rows);
   const isPass = report.tests.every(({ status }) => status === 'pass');
   const status = isPass ? (unrun.length === 0 ? EXIT.ok : EXIT.unknown) : EXIT.failed;
@@ -108,22 +108,22 @@ export async function testOnce(
 /** Adds the check for data races, unless it's done. It needs a second build, so a failure's report goes first. */
 export async function withRaces(
   io: Io,
-  tested: SuiteOutcome,
+  outcome: SuiteOutcome,
   signal: AbortSignal,
   ahead?: ReusableBuild,
 ): Promise<SuiteOutcome> {
-  const { suite, rows, failures } = tested;
+  const { suite, rows, failures } = outcome;
   const check =
-    tested.report.raceCheck === undefined ? await findRaces(io, suite, rows, signal, ahead) : undefined;
-  if (check === undefined || signal.reason === CODE_CHANGED) return tested;
+    outcome.report.raceCheck === undefined ? await findRaces(io, suite, rows, signal, ahead) : undefined;
+  if (check === undefined || signal.reason === CODE_CHANGED) return outcome;
   const report = withFailures(
-    { ...tested.report, ...makeReport(suite.loaded, suite.tests, suite.seeds, rows, check) },
+    { ...outcome.report, ...makeReport(suite.loaded, suite.tests, suite.seeds, rows, check) },
     failures,
   );
   writeReports(report, suite.options);
   showRaces(io, suite, check);
   const fails = raceCases(report, suite.options.failOnRace === true).length > 0;
-  return { ...tested, report, status: fails ? EXIT.failed : tested.status };
+  return { ...outcome, report, status: fails ? EXIT.failed : outcome.status };
 }
 
 /** Machine-readable reports always cover every test, and so does an explicit choice of tests. */

@@ -35,23 +35,23 @@ export interface RepeatOutcome {
  */
 export async function withKnownFailures(
   io: Io,
-  tested: SuiteOutcome,
+  outcome: SuiteOutcome,
   signal: AbortSignal,
   checkMs = CHECK_MS,
 ): Promise<SuiteOutcome> {
-  const { suite, rows, status, isFlooded } = tested;
+  const { suite, rows, status, isFlooded } = outcome;
   const { options } = suite;
-  if (signal.aborted || isFlooded === true || (options.bail && status === EXIT.failed)) return tested;
+  if (signal.aborted || isFlooded === true || (options.bail && status === EXIT.failed)) return outcome;
   const { failing, passing } = await repeatKnown(io, suite, rows, signal);
   const failures = await saveFailures(io, suite, failing, { isRecorded: false, signal });
   if (failures.length > 0)
     io.out(`\n${io.colors.bold(localize(io, 'A failure from an earlier run is still there.'))}`);
-  const isExplained = tested.failures.length === 0;
+  const isExplained = outcome.failures.length === 0;
   showCauses(io, failures, isExplained);
   if (isExplained) await explainFirst(io, { suite, failing, failures }, signal);
   const ms = options.minutes === 0 ? 0 : checkMs;
   const all = [...failures, ...(await checkFixes(io, suite, passing, ms, signal))];
-  if (all.length === 0) return tested;
+  if (all.length === 0) return outcome;
   const seeds = all.map(({ failure }) => `${failure.test.id} (${visibleText(failure.seed)})`).join(', ');
   io.out(`\n${io.colors.red(localize(io, msg`These tests fail with other seeds: ${seeds}`))}`);
   io.out(localize(io, 'The points above count only the usual seeds, so your grade may be lower.'));
@@ -61,9 +61,9 @@ export async function withKnownFailures(
     verdict,
     ...(file && { failure: file }),
   }));
-  const report = { ...tested.report, knownFailures: known };
+  const report = { ...outcome.report, knownFailures: known };
   writeReports(report, options);
-  return { ...tested, report, status: EXIT.failed };
+  return { ...outcome, report, status: EXIT.failed };
 }
 
 /**

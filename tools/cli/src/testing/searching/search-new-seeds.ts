@@ -51,7 +51,7 @@ export async function searchNewSeeds(
   const again = await checkFixes(io, suite, known?.passing ?? [], ms / 2, signal, true);
   const leftMs = options.bail && again.length > 0 ? 0 : startMs + ms - performance.now();
   const { found, guidedRuns } = await withDeadline(leftMs, signal, (limited, stop) =>
-    look(io, suite, probes, known?.failing ?? [], { ms: leftMs, signal: limited, stop }),
+    searchSeeds(io, suite, probes, known?.failing ?? [], { ms: leftMs, signal: limited, stop }),
   );
   if (signal.reason === CODE_CHANGED) return EXIT.interrupted;
   const seconds = Math.round((performance.now() - startMs) / 1000);
@@ -102,7 +102,7 @@ function isUnsafeRun({ verdict }: Row): boolean {
 }
 
 /** Returns the first run of each way in which a test has failed. Each is saved at once, so that an edit loses none. */
-async function look(
+async function searchSeeds(
   io: Io,
   suite: SuiteRun,
   probes: readonly Probe[],

@@ -28,19 +28,19 @@ export { nextStep, stepOfFailure } from './advised-step.ts';
  * Names the first unfinished step of the handout, and the help for its failures. Returns true if that step comes
  * before the failure whose report was printed.
  */
-export async function showNextStep(io: Io, tested: SuiteOutcome, signal: AbortSignal): Promise<boolean> {
-  const { suite, rows, report, failing } = tested;
+export async function showNextStep(io: Io, outcome: SuiteOutcome, signal: AbortSignal): Promise<boolean> {
+  const { suite, rows, report, failing } = outcome;
   const { lab, options } = suite;
-  if (await showUnimplementedLayer(io, tested)) return true;
-  if (await showSuspectLayers(io, tested, signal)) return true;
-  const shown = failing[0] && (await recheckUnstartedWork(tested, failing[0], signal));
+  if (await showUnimplementedLayer(io, outcome)) return true;
+  if (await showSuspectLayers(io, outcome, signal)) return true;
+  const shown = failing[0] && (await recheckUnstartedWork(outcome, failing[0], signal));
   const [steps, passed, hasChosenStep] = [
     readSteps(lab),
     stepsPassedOnLayers(suite),
     options.step !== undefined,
   ];
   const findings = { lab, steps, results: report.tests, runs: rows, shown, passed, hasChosenStep };
-  const checking = runUnchosen(tested, earlierTests(findings), signal);
+  const checking = runUnchosen(outcome, earlierTests(findings), signal);
   const more = await withStatusMessage(io, 'checking earlier steps', checking);
   if (signal.aborted) return false;
   // A step that an edit has broken loses its tick, and regains it with the repair.

@@ -23,15 +23,15 @@ import { FIRST_SEED, recordRuns } from './record.ts';
 import { hasOpenFailure, tryStep, type StepContext } from './try-step.ts';
 
 /** Finds the learner's step, and prints it. Returns `undefined` if it's interrupted. */
-export async function resume(io: Io, trying: StepContext): Promise<Move | undefined> {
-  const { labs, lab, options, signal } = trying;
+export async function resume(io: Io, context: StepContext): Promise<Move | undefined> {
+  const { labs, lab, options, signal } = context;
   const steps = plannedSteps(lab, io.page?.tag).filter(({ tests }) => tests.length > 0);
   const [first] = steps;
   if (first === undefined) throw new UsageError(msg`${lab.id} has no steps, so leave out --advance.`);
   const suite = await prepareSuite(labs, lab, atStep(options, first));
-  await recheckPassed(io, trying, suite);
+  await recheckPassed(io, context, suite);
   if (signal.aborted) return undefined;
-  const latest = await catchUp(io, trying, suite, steps);
+  const latest = await catchUp(io, context, suite, steps);
   if (signal.aborted) return undefined;
   if (latest !== undefined) explainPass(io, lab, [latest]);
   const step = nextWithTests(suite, steps);
@@ -84,7 +84,7 @@ async function recheckPassed(
 /** Tries step after step until one doesn't pass. Returns the last one that did. */
 async function catchUp(
   io: Io,
-  trying: StepContext,
+  context: StepContext,
   suite: SuiteRun,
   steps: readonly Step[],
 ): Promise<Step | undefined> {
@@ -93,8 +93,8 @@ async function catchUp(
   let step = nextWithTests(suite, steps);
   while (step !== undefined && !tried.has(step) && !hasOpenFailure(suite, step)) {
     tried.add(step);
-    const isDone = await tryStep(io, trying, step);
-    if (trying.signal.aborted) break;
+    const isDone = await tryStep(io, context, step);
+    if (context.signal.aborted) break;
     if (isDone) {
       latest = step;
       step = nextWithTests(suite, steps);

@@ -25,9 +25,9 @@ export interface StepContext {
 }
 
 /** Returns true if the step is done, and then says so. */
-export async function tryStep(io: Io, trying: StepContext, step: Step): Promise<boolean> {
-  const isDone = await withStatusMessage(io, msg`trying step ${step.id}`, runQuietly(trying, step));
-  if (!isDone || trying.signal.aborted) return false;
+export async function tryStep(io: Io, context: StepContext, step: Step): Promise<boolean> {
+  const isDone = await withStatusMessage(io, msg`trying step ${step.id}`, runQuietly(context, step));
+  if (!isDone || context.signal.aborted) return false;
   io.out(io.colors.green(fitted(io, localize(io, msg`Step ${step.id} passes: ${step.title}`))));
   return true;
 }

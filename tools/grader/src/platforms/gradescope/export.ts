@@ -90,8 +90,8 @@ function itemOf({ id, points, possible }: ManualResult): object {
 }
 
 function testOf(row: SubmissionResult, test: ReportedTest, maximum: number): object {
-  const home = localCommand(row, test);
-  const output = explain(row, test) + (home === undefined ? '' : `\n${home.purpose}: ${home.command}`);
+  const local = localCommand(row, test);
+  const output = explain(row, test) + (local === undefined ? '' : `\n${local.purpose}: ${local.command}`);
   return {
     name: `${test.id}: ${String(test.title)}`,
     score: shortPoints(test.points - test.possible) === 0 ? maximum : shortPoints(test.points),

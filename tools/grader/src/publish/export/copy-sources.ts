@@ -97,10 +97,10 @@ export async function copySources(
 async function filesOf(
   engine: Pick<Engine, 'readSubmission'>,
   lab: LabInfo,
-  handin: Submission['handin'],
+  location: Submission['handin'],
 ): Promise<ReadonlyMap<string, string>> {
-  if (!existsSync(handin.path)) return new Map();
-  const read = await engine.readSubmission(handin);
+  if (!existsSync(location.path)) return new Map();
+  const read = await engine.readSubmission(location);
   if (!read.ok) return new Map();
   const language = await languageOf(read.sources);
   if (language !== undefined) return language.ownFiles(lab, read.sources);

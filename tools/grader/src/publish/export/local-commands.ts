@@ -7,7 +7,7 @@ import type { ReportedTest } from './one-row.ts';
 /** A failure may be much rarer than it was in grading, so the limit is generous. */
 const TIME_LIMIT = '--minutes 10';
 
-/** Says why a test may pass at home. */
+/** Says why a test may pass locally. */
 export const OTHER_SEEDS =
   'The grader used other seeds than "lockstep test" does, so a rare bug may show up only here.';
 

@@ -14,7 +14,7 @@ import { describeFailure, headline } from '@lockstep/test-harness/trace';
 import { GradingError } from '../../formats/grading-error.ts';
 import { isSearch } from '../../settings/search-plan.ts';
 import type { ExportInput } from './export-input.ts';
-import { say } from '../report/language.ts';
+import { translate } from '../report/language.ts';
 import type {
   LabResult,
   ManualResult,
@@ -106,11 +106,11 @@ export function remarksOn({
 }: LabResult): string[] {
   const advice = usefulAdvice(missed);
   return [
-    ...[...warnings, ...describeSkipped(skippedTests)].map((line) => say(line)),
-    ...(raceCheck === undefined ? [] : [say(describeRaceCheck(raceCheck))]),
-    ...(raceCheck?.races ?? []).map((race) => `- ${describeRace(race, say).replace('\n', '\n  ')}`),
-    ...(advice.length === 0 ? [] : [say(ADVICE_TITLE)]),
-    ...advice.map((one) => `- ${describeAdvice(one, say)}`),
+    ...[...warnings, ...describeSkipped(skippedTests)].map((line) => translate(line)),
+    ...(raceCheck === undefined ? [] : [translate(describeRaceCheck(raceCheck))]),
+    ...(raceCheck?.races ?? []).map((race) => `- ${describeRace(race, translate).replace('\n', '\n  ')}`),
+    ...(advice.length === 0 ? [] : [translate(ADVICE_TITLE)]),
+    ...advice.map((one) => `- ${describeAdvice(one, translate)}`),
   ];
 }
 
@@ -119,7 +119,7 @@ export function remarksOn({
  * only the property and the time, unless the teacher shows hidden failures.
  */
 export function explain(row: SubmissionResult, test: ReportedTest): string {
-  return explanationOf(row, test).map(say).join('\n');
+  return explanationOf(row, test).map(translate).join('\n');
 }
 
 /** Returns the parts of {@link explain}'s text. A stack is one part. */
@@ -166,7 +166,7 @@ function explainShown(result: TestResult): Text[] {
 }
 
 function reportLines(verdict: NonNullable<TestResult['failure']>): string[] {
-  const { name, summary, rows, rule } = describeFailure({ verdict, seed: verdict.seed }, say);
+  const { name, summary, rows, rule } = describeFailure({ verdict, seed: verdict.seed }, translate);
   const evidence = rows.map(({ atMs, text }) => (atMs === undefined ? text : `${formatMs(atMs)}: ${text}`));
   return [`${name}: ${summary}`, ...evidence, ...(rule === undefined ? [] : [rule])];
 }

@@ -12,7 +12,7 @@ import {
   describeDue,
   describeHandedIn,
   outOf,
-  say,
+  translate,
   renderInLanguage,
   formatPoints,
   titlesOf,
@@ -104,14 +104,14 @@ function pageName(exportName: string): string {
 function renderText(results: Results, row: SubmissionResult, times: Times | undefined): string {
   const tests = reportedTests(results, row).flatMap((test) => {
     if (test.result === undefined) return [];
-    const home = localCommand(row, test);
+    const local = localCommand(row, test);
     const details = [
       test.result.status === 'pass' ? '' : test.id,
       ...explain(row, test).split('\n'),
-      ...(home === undefined ? [] : [`${say(home.purpose)}: ${home.command}`]),
+      ...(local === undefined ? [] : [`${translate(local.purpose)}: ${local.command}`]),
     ];
     return [
-      `${say(test.title)}: ${outOf(formatPoints(test.possible), formatPoints(test.points))}`,
+      `${translate(test.title)}: ${outOf(formatPoints(test.possible), formatPoints(test.points))}`,
       ...details.flatMap((line) => (line === '' ? [] : [`    ${line}`])),
     ];
   });
@@ -119,7 +119,7 @@ function renderText(results: Results, row: SubmissionResult, times: Times | unde
   return [
     title,
     ...summaryOf(row).split('\n'),
-    ...factsOf(results, row, times).map(say),
+    ...factsOf(results, row, times).map(translate),
     '',
     ...tests,
     ...row.labs.flatMap(remarksOn),
@@ -167,7 +167,7 @@ interface Props {
 
 function StudentPage({ results, row, title, times }: Props): VNode {
   const [student, ...mates] = row.students ?? [];
-  const who = mates.length > 0 ? say('Your group') : (student?.name ?? student?.id ?? row.name);
+  const who = mates.length > 0 ? translate('Your group') : (student?.name ?? student?.id ?? row.name);
   const tests = reportedTests(results, row);
   const missed = tests.filter((test) => test.result?.status !== 'pass');
   const explained = tests.filter((test) => missed.includes(test) || test.result?.override !== undefined);
@@ -180,20 +180,20 @@ function StudentPage({ results, row, title, times }: Props): VNode {
         .split('\n')
         .map((line, i) => (i === 0 ? <h2>{line}</h2> : <p>{visibleText(line)}</p>))}
       {factsOf(results, row, times).map((line) => (
-        <p class="soft">{visibleText(say(line))}</p>
+        <p class="soft">{visibleText(translate(line))}</p>
       ))}
-      {isRun && missed.length === 0 && <p>{say('All tests passed with every seed.')}</p>}
+      {isRun && missed.length === 0 && <p>{translate('All tests passed with every seed.')}</p>}
       {isRun && explained.map((test) => <Missed row={row} test={test} />)}
       {row.labs.map((lab) => (
         <LabRemarks result={lab} />
       ))}
-      <h2>{say('All tests')}</h2>
+      <h2>{translate('All tests')}</h2>
       <div class="scroll">
         <table class="matrix own">
           {tests.map((test) => (
             <tr>
               <th class="student" scope="row">
-                {say(test.title)}
+                {translate(test.title)}
               </th>
               <td class={classOf(test)}>{outOf(formatPoints(test.possible), formatPoints(test.points))}</td>
             </tr>
@@ -211,29 +211,29 @@ function classOf({ result, points }: ReportedTest): string {
 }
 
 function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: ReportedTest }): VNode {
-  const home = localCommand(row, test);
+  const local = localCommand(row, test);
   const parts = explanationOf(row, test);
   const stack = test.result?.failure?.stack ?? '';
   // The explanation decides whether the student may see the stack.
   const hasStack = stack !== '' && parts.includes(stack);
   const text = parts
     .filter((part) => part !== stack)
-    .map(say)
+    .map(translate)
     .join('\n');
   return (
     <div class={test.result !== undefined && hasNotRun(test.result) ? 'failure odd' : 'failure'}>
       <h4>
-        {say(test.title)} <code class="soft">{test.id}</code>{' '}
-        <span class="tag">{say(describeCost(test))}</span>
+        {translate(test.title)} <code class="soft">{test.id}</code>{' '}
+        <span class="tag">{translate(describeCost(test))}</span>
       </h4>
-      {!test.isHidden && <p class="soft">{say(test.about)}</p>}
+      {!test.isHidden && <p class="soft">{translate(test.about)}</p>}
       {text.split('\n').map((line) => (
         <p>{visibleText(line)}</p>
       ))}
       {hasStack && <pre class="stack soft">{visibleLines(stack)}</pre>}
-      {home !== undefined && (
+      {local !== undefined && (
         <p class="soft">
-          {say(home.purpose)}: <code>{home.command}</code>
+          {translate(local.purpose)}: <code>{local.command}</code>
         </p>
       )}
     </div>

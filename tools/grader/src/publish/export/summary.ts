@@ -3,7 +3,7 @@ import { describeCeiling, describeDeduction, shortPoints } from '@lockstep/runs'
 import { msg, pluralize, type Text } from '@lockstep/sentences';
 import { nameOfItem } from '../../settings/manual-items.ts';
 import type { LabResult, ManualResult, SubmissionResult } from '../../formats/results.ts';
-import { say } from '../report/language.ts';
+import { translate } from '../report/language.ts';
 import { describeCappedPoints } from '../../settle/apply-ceiling.ts';
 import { describeDaysLeft } from '../../time/term-needs.ts';
 
@@ -12,10 +12,10 @@ export function summaryOf(row: SubmissionResult): string {
   // The whole group reads this, and each member's points are private.
   if (row.members !== undefined)
     return ["Your group's tests", 'Your own points are in the gradebook.', ...row.labs.flatMap(whyNotRun)]
-      .map(say)
+      .map(translate)
       .join('\n');
   const total = msg`${shortPoints(row.points)} of ${shortPoints(row.possible)} points`;
-  return [total, ...circumstancesOf(row, true)].map(say).join('\n');
+  return [total, ...circumstancesOf(row, true)].map(translate).join('\n');
 }
 
 /** Lists everything besides the tests that affects the total. Omits numbers of points unless `withPoints` is set. */

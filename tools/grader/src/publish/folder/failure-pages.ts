@@ -28,7 +28,7 @@ export async function writeFailure(
     { text: 'The failure file', href: encodeURI(file) },
   ];
   const view = { ...viewOfFailure(failure, commands), links };
-  const page = await renderRunPage(localizer?.sayRun(view) ?? view);
+  const page = await renderRunPage(localizer?.localizeRun(view) ?? view);
   writeWhole(join(folder, pageOf(path)), page, { isPrivate: true });
 }
 

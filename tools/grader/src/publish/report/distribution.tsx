@@ -1,6 +1,6 @@
 import { msg } from '@lockstep/sentences';
 import type { VNode } from 'preact';
-import { say, formatPoints } from './language.ts';
+import { translate, formatPoints } from './language.ts';
 
 const BARS = 10;
 
@@ -28,9 +28,9 @@ export function Distribution({ earned }: { readonly earned: readonly EarnedPoint
   return (
     <figure class="distribution">
       <figcaption>
-        {say('Mean')} <strong>{formatPoints(mean)}</strong>, {say('median')}{' '}
+        {translate('Mean')} <strong>{formatPoints(mean)}</strong>, {translate('median')}{' '}
         <strong>{formatPoints(median)}</strong>{' '}
-        {say(msg`of ${formatPoints(possible)} points; ${earned.length} whose tests ran`)}
+        {translate(msg`of ${formatPoints(possible)} points; ${earned.length} whose tests ran`)}
       </figcaption>
       <ol>
         {counts.map((count, i) => (

@@ -1,11 +1,11 @@
 import { formatMs } from '@lockstep/test-harness/text';
 import { describeFailure, visibleLines, type ReportInput } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
-import { say } from './language.ts';
+import { translate } from './language.ts';
 
 /** Shows a failure's first sentence and its evidence. */
 export function FailureText({ failure }: { readonly failure: ReportInput }): VNode {
-  const { summary, rows, stack } = describeFailure(failure, say);
+  const { summary, rows, stack } = describeFailure(failure, translate);
   return (
     <>
       <p>{summary}</p>

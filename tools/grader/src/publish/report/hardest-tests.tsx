@@ -1,7 +1,7 @@
 import { msg } from '@lockstep/sentences';
 import type { VNode } from 'preact';
 import type { LabResult, Results } from '../../formats/results.ts';
-import { outOf, say } from './language.ts';
+import { outOf, translate } from './language.ts';
 import { causeOf, hasNotRun } from './cause.ts';
 
 type LabColumn = Results['labs'][number];
@@ -32,8 +32,8 @@ export function HardestTests({
     .map((test) => describe(test, graded))
     .filter(({ failed }) => failed > 0)
     .sort((a, b) => b.failed - a.failed);
-  if (graded.length === 0) return <p class="soft">{say('Nothing could be graded.')}</p>;
-  if (hard.length === 0) return <p>{say('Everyone passed every test.')}</p>;
+  if (graded.length === 0) return <p class="soft">{translate('Nothing could be graded.')}</p>;
+  if (hard.length === 0) return <p>{translate('Everyone passed every test.')}</p>;
   const rest = hard.length - SHOWN;
   return (
     <>
@@ -45,8 +45,8 @@ export function HardestTests({
               <i class="failing" style={`width:${((failed / graded.length) * 100).toFixed(1)}%`} />
             </span>
             <span>
-              <strong title={test.id}>{say(test.title)}</strong>
-              {test.hidden === true && <em> {say('hidden')}</em>}
+              <strong title={test.id}>{translate(test.title)}</strong>
+              {test.hidden === true && <em> {translate('hidden')}</em>}
               <span class="soft">
                 {' '}
                 {reasons.map(([reason, times]) => `${reason} (${times})`).join(' · ')}
@@ -57,7 +57,7 @@ export function HardestTests({
       </ol>
       {rest > 0 && (
         <p class="soft">
-          {say(rest === 1 ? 'One more test has failures.' : msg`${rest} more tests have failures.`)}
+          {translate(rest === 1 ? 'One more test has failures.' : msg`${rest} more tests have failures.`)}
         </p>
       )}
     </>
@@ -72,7 +72,7 @@ function describe(test: Hard['test'], graded: readonly LabResult[]): Hard {
   );
   const counts = new Map<string, number>();
   for (const failure of failures) {
-    const reason = failure === undefined ? say('too few seeds pass') : causeOf(failure, say);
+    const reason = failure === undefined ? translate('too few seeds pass') : causeOf(failure, translate);
     counts.set(reason, (counts.get(reason) ?? 0) + 1);
   }
   const reasons = [...counts].sort(([, a], [, b]) => b - a).slice(0, REASONS);

@@ -11,7 +11,7 @@ import {
   howToSettle,
   type HeldGroup,
 } from '../../settle/held.ts';
-import { anchorOf, say } from './language.ts';
+import { anchorOf, translate } from './language.ts';
 
 /** A group with more students than this is folded, so that the other reasons stay in view. */
 const MAX_OPEN = 8;
@@ -22,8 +22,8 @@ export function HeldGrades({ results }: { readonly results: Results }): VNode | 
   if (groups.length === 0) return null;
   return (
     <section class="held">
-      <h2>{say(describeHeld(heldRows(results.submissions)))}</h2>
-      <p class="soft">{withCode(howToSettle(groups, results.assignment).map(say).join(' '))}</p>
+      <h2>{translate(describeHeld(heldRows(results.submissions)))}</h2>
+      <p class="soft">{withCode(howToSettle(groups, results.assignment).map(translate).join(' '))}</p>
       <ol>
         {groups.map((group) => (
           <Group group={group} />
@@ -39,9 +39,9 @@ function Group({ group: { title, text, advice, grades, accept } }: { readonly gr
       {grades.map(({ row, texts }) => (
         <li>
           <a href={`#${anchorOf(row.name)}`}>{visibleText(fullName(row))}</a>{' '}
-          <span class="soft">{say(describeWouldGet(row))}</span>
+          <span class="soft">{translate(describeWouldGet(row))}</span>
           {texts.map((one) => (
-            <p>{visibleText(say(one))}</p>
+            <p>{visibleText(translate(one))}</p>
           ))}
         </li>
       ))}
@@ -49,22 +49,22 @@ function Group({ group: { title, text, advice, grades, accept } }: { readonly gr
   );
   return (
     <li class="failure odd">
-      <h3>{say(title)}</h3>
-      {text !== undefined && <p>{visibleText(say(text))}</p>}
+      <h3>{translate(title)}</h3>
+      {text !== undefined && <p>{visibleText(translate(text))}</p>}
       {grades.length <= MAX_OPEN ? (
         students
       ) : (
         <details>
-          <summary>{say(pluralize(grades.length, 'student'))}</summary>
+          <summary>{translate(pluralize(grades.length, 'student'))}</summary>
           {students}
         </details>
       )}
       <p>
-        <strong>{say('To settle:')}</strong> {withCode(visibleText(say(advice)))}
+        <strong>{translate('To settle:')}</strong> {withCode(visibleText(translate(advice)))}
       </p>
       {accept !== undefined && (
         <p class="soft">
-          {say('Or accept these points:')} <code>{visibleText(accept)}</code>
+          {translate('Or accept these points:')} <code>{visibleText(accept)}</code>
         </p>
       )}
     </li>

@@ -10,7 +10,7 @@ import {
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import type { LabResult } from '../../formats/results.ts';
-import { say } from './language.ts';
+import { translate } from './language.ts';
 
 /** The facts about a submission in another language besides its tests. */
 export function LabRemarks({ result }: { readonly result: LabResult }): VNode {
@@ -20,13 +20,13 @@ export function LabRemarks({ result }: { readonly result: LabResult }): VNode {
     <>
       {warnings.map((warning) => (
         <div class="failure odd">
-          <p>{visibleText(say(warning))}</p>
+          <p>{visibleText(translate(warning))}</p>
         </div>
       ))}
-      {raceCheck !== undefined && <p>{visibleText(say(describeRaceCheck(raceCheck)))}</p>}
+      {raceCheck !== undefined && <p>{visibleText(translate(describeRaceCheck(raceCheck)))}</p>}
       {raceCheck?.races.map((race) => (
         <div class="failure odd">
-          {describeRace(race, say)
+          {describeRace(race, translate)
             .split('\n')
             .map((line) => (
               <p>{visibleText(line)}</p>
@@ -35,23 +35,23 @@ export function LabRemarks({ result }: { readonly result: LabResult }): VNode {
       ))}
       {advice.length > 0 && (
         <>
-          <p>{say(ADVICE_TITLE)}</p>
+          <p>{translate(ADVICE_TITLE)}</p>
           <ul>
             {advice.map((one) => (
-              <li>{describeAdvice(one, say)}</li>
+              <li>{describeAdvice(one, translate)}</li>
             ))}
           </ul>
         </>
       )}
       {dialect !== undefined && (
         <p class="soft">
-          {say(
+          {translate(
             msg`Written in Go, for MIT's interface of ${dialect.edition}. The compiler was ${dialect.compiler}.`,
           )}
         </p>
       )}
       {describeSkipped(skippedTests).map((line) => (
-        <p class="soft">{say(line)}</p>
+        <p class="soft">{translate(line)}</p>
       ))}
     </>
   );

@@ -13,9 +13,9 @@ import type { Results } from '../../formats/results.ts';
 export interface PageLocalizer {
   /** The HTML language tag, such as `zh-CN`. */
   readonly tag: string;
-  readonly say: (text: Text) => string;
+  readonly translate: (text: Text) => string;
   /** Translates the page of a run. */
-  readonly sayRun: (view: RunView) => RunView;
+  readonly localizeRun: (view: RunView) => RunView;
 }
 
 /** The language of the page being rendered. Rendering is synchronous, so a module variable is safe. */
@@ -32,8 +32,8 @@ export function renderInLanguage(given: PageLocalizer | undefined, makePage: () 
 }
 
 /** Translates a sentence into the language of the page being rendered. */
-export function say(text: Text): string {
-  return localizer?.say(text) ?? String(text);
+export function translate(text: Text): string {
+  return localizer?.translate(text) ?? String(text);
 }
 
 /** Formats `3 of 5` or `of 5`. Other languages use `3/5`, which needs no translation. */
@@ -103,6 +103,6 @@ export function describeDue({ labs, assignment }: Results): Text[] {
 
 /** The title of a page about these results. */
 export function titlesOf({ labs, assignment }: Results): string {
-  const titles = labs.map((lab) => say(lab.title)).join(', ');
+  const titles = labs.map((lab) => translate(lab.title)).join(', ');
   return assignment === undefined ? titles : `${assignment}: ${titles}`;
 }

@@ -17,7 +17,7 @@ import type {
   TestResult,
 } from '../../formats/results.ts';
 import { lateLabel } from '../../time/late.ts';
-import { outOf, say, anchorOf, formatInterval, formatPoints, peopleOf } from './language.ts';
+import { outOf, translate, anchorOf, formatInterval, formatPoints, peopleOf } from './language.ts';
 import { LARGE_CLASS, deferredMarkup } from './later.tsx';
 import { forTeacher, hasNotRun, NOT_RUN } from './cause.ts';
 
@@ -37,7 +37,7 @@ export function Matrix({ results, lab }: { readonly results: Results; readonly l
             <th colSpan={2} />
             {parts.map((part) => (
               <th class="part" colSpan={widthOf(part)} scope="colgroup">
-                {say(part === SEARCH_PART ? 'Search' : msg`Part ${part}`)}
+                {translate(part === SEARCH_PART ? 'Search' : msg`Part ${part}`)}
               </th>
             ))}
           </tr>
@@ -47,10 +47,10 @@ export function Matrix({ results, lab }: { readonly results: Results; readonly l
               <th
                 class={`test ${startsPart(lab, i) ? 'first' : ''}`}
                 scope="col"
-                title={`${test.id}: ${say(test.title)}`}
+                title={`${test.id}: ${translate(test.title)}`}
               >
                 <span>
-                  {test.hidden === true && <em>{say('hidden')} </em>}
+                  {test.hidden === true && <em>{translate('hidden')} </em>}
                   {test.id.split('/').at(-1)}
                 </span>
               </th>
@@ -95,10 +95,10 @@ export function SortableHeaders(): VNode {
   return (
     <>
       <th class="student" scope="col" aria-sort="ascending">
-        <button type="button">{say('Submission')}</button>
+        <button type="button">{translate('Submission')}</button>
       </th>
       <th class="total" scope="col" aria-sort="none">
-        <button type="button">{say('Points')}</button>
+        <button type="button">{translate('Points')}</button>
       </th>
     </>
   );
@@ -176,11 +176,11 @@ function RowHead({ submission, result }: HeadProps): VNode {
         {tagsOf(submission, result).map((tag) => (
           <>
             {' '}
-            <span class="tag">{say(tag)}</span>
+            <span class="tag">{translate(tag)}</span>
           </>
         ))}
       </th>
-      <td class="total" title={say(formatArithmetic(total, adjustments)) || undefined}>
+      <td class="total" title={translate(formatArithmetic(total, adjustments)) || undefined}>
         {(isWhole ? submission.status !== 'graded' : result === undefined || !hasScore(result))
           ? '–'
           : formatPoints(total)}
@@ -200,7 +200,7 @@ function TestCells({ result, lab }: Pick<HeadProps, 'result'> & Pick<RowProps, '
     );
   return (
     <td class="no-score first" colSpan={lab.tests.length}>
-      {result === undefined ? say('not assigned') : whyNoTests(result)}
+      {result === undefined ? translate('not assigned') : whyNoTests(result)}
     </td>
   );
 }
@@ -231,12 +231,12 @@ function tagsOf({ labs, ...total }: SubmissionResult, result: LabResult | undefi
 /** The reason for missing work already says that it's missing. */
 function whyNoTests(result: LabResult): string {
   const reason = visibleText(
-    say(result.reason ?? '')
+    translate(result.reason ?? '')
       .split('\n', 2)
       .join(' '),
   );
   if (result.status === 'missing' && result.needsReview !== true) return reason;
-  return `${say(result.status === 'refused' ? 'refused' : 'not graded')}: ${reason}`;
+  return `${translate(result.status === 'refused' ? 'refused' : 'not graded')}: ${reason}`;
 }
 
 interface CellProps {
@@ -251,7 +251,7 @@ function Cell({ test, result, isFirst }: CellProps): VNode {
   const skipped = result.skippedTests?.find(({ id }) => id === test.id);
   if (skipped !== undefined) {
     return (
-      <td class={`${place} no-score`} title={say(skipped.reason)}>
+      <td class={`${place} no-score`} title={translate(skipped.reason)}>
         n/a
       </td>
     );
@@ -269,22 +269,22 @@ function Cell({ test, result, isFirst }: CellProps): VNode {
   if (score.status === 'pass') return <td class={isFirst ? 'first pass' : 'pass'}>✓</td>;
   if (score.status === 'suite-fault') {
     return (
-      <td class={`${place} no-score`} title={visibleText(say(score.note ?? ''))}>
+      <td class={`${place} no-score`} title={visibleText(translate(score.note ?? ''))}>
         n/a
       </td>
     );
   }
   if (hasNotRun(score)) {
     return (
-      <td class={`${place} no-score`} title={say(NOT_RUN)}>
-        {say('not run')}
+      <td class={`${place} no-score`} title={translate(NOT_RUN)}>
+        {translate('not run')}
       </td>
     );
   }
   const failure = score.failure && forTeacher(score.failure);
-  const share = `${say(msg`${score.passed} of ${score.runs + score.skipped}
+  const share = `${translate(msg`${score.passed} of ${score.runs + score.skipped}
     seeds`)}, ${formatInterval(score.interval)}`;
-  const report = failure && describeFailure({ verdict: failure, seed: failure.seed }, say);
+  const report = failure && describeFailure({ verdict: failure, seed: failure.seed }, translate);
   const title = report === undefined ? share : `${share}. ${report.name}: ${report.summary}`;
   const text = cellText(score);
   return (
@@ -295,7 +295,7 @@ function Cell({ test, result, isFirst }: CellProps): VNode {
 }
 
 function cellText({ id, failure, passed, runs, skipped }: TestResult): string {
-  if (isSearch(id)) return say('found');
+  if (isSearch(id)) return translate('found');
   if (failure?.notImplemented === true) return '–';
   if (failure?.kind === 'not-reached') return 'n/r';
   return `${passed}/${runs + skipped}`;
@@ -309,7 +309,7 @@ function PassCounts({ results, lab }: { readonly results: Results; readonly lab:
     graded.filter(({ tests }) => tests.some((test) => test.id === id && test.status === 'pass')).length;
   return (
     <tr class="points-row">
-      <th class="student">{say('passed by')}</th>
+      <th class="student">{translate('passed by')}</th>
       <th class="total">{outOf(graded.length)}</th>
       {lab.tests.map(({ id }, i) => (
         <th class={startsPart(lab, i) ? 'first' : ''}>{passing(id)}</th>

@@ -3,7 +3,7 @@ import { visibleText } from '@lockstep/test-harness/trace';
 import type { VNode } from 'preact';
 import type { SubmissionResult } from '../../formats/results.ts';
 import { renderDocument } from './document.tsx';
-import { peopleOf, say, renderInLanguage, type PageLocalizer } from './language.ts';
+import { peopleOf, translate, renderInLanguage, type PageLocalizer } from './language.ts';
 
 /** A question about a statement of a student's code. */
 export interface Question {
@@ -36,9 +36,9 @@ const CONTEXT = { before: 10, after: 6, characters: 240 };
 export function renderSheet({ row, questions }: Sheet, localizer?: PageLocalizer): string {
   return renderInLanguage(localizer, () =>
     renderDocument(
-      say('Questions about your code'),
+      translate('Questions about your code'),
       <main>
-        <h1>{say('Questions about your code')}</h1>
+        <h1>{translate('Questions about your code')}</h1>
         <p class="soft">{peopleOf(row) ?? visibleText(row.name)}</p>
         {questions.map((question, i) => (
           <Asked question={question} number={i + 1} />
@@ -52,11 +52,11 @@ export function renderSheet({ row, questions }: Sheet, localizer?: PageLocalizer
 export function renderAnswers(sheets: readonly Sheet[], localizer?: PageLocalizer): string {
   return renderInLanguage(localizer, () =>
     renderDocument(
-      say('Oral check: questions and answers'),
+      translate('Oral check: questions and answers'),
       <main>
-        <h1>{say('Oral check: questions and answers')}</h1>
+        <h1>{translate('Oral check: questions and answers')}</h1>
         <p class="soft">
-          {say(
+          {translate(
             'Each answer is what happened in one run without those lines. Other consequences may be right too.',
           )}
         </p>
@@ -70,9 +70,11 @@ export function renderAnswers(sheets: readonly Sheet[], localizer?: PageLocalize
                   {question.evidence && <p>{visibleText(question.evidence.about)}</p>}
                   <p>{visibleText(question.answer)}</p>
                   <p class="soft">
-                    <a href={encodeURI(question.page)}>{say(msg`The failing run of ${question.test}`)}</a>
+                    <a href={encodeURI(question.page)}>
+                      {translate(msg`The failing run of ${question.test}`)}
+                    </a>
                     {question.evidence &&
-                      ` · ${say(msg`${question.evidence.passed} of ${question.evidence.tried} sampled tests still
+                      ` · ${translate(msg`${question.evidence.passed} of ${question.evidence.tried} sampled tests still
                         pass`)}`}
                   </p>
                 </div>
@@ -94,8 +96,8 @@ function Asked({ question, number }: { readonly question: Question; readonly num
       <h3>
         {number}.{' '}
         {from === to
-          ? say(msg`Most tests pass without line ${from}. Which sequence of events would go wrong?`)
-          : say(
+          ? translate(msg`Most tests pass without line ${from}. Which sequence of events would go wrong?`)
+          : translate(
               msg`Most tests pass without lines ${from} to ${to}. Which sequence of events would go wrong?`,
             )}
       </h3>

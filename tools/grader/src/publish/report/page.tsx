@@ -7,7 +7,7 @@ import { Distribution } from './distribution.tsx';
 import { renderDocument } from './document.tsx';
 import { HardestTests } from './hardest-tests.tsx';
 import { HeldGrades } from './held-grades.tsx';
-import { say, renderInLanguage, type PageLocalizer, titlesOf } from './language.ts';
+import { translate, renderInLanguage, type PageLocalizer, titlesOf } from './language.ts';
 import { LARGE_CLASS } from './later.tsx';
 import { bySuite } from './by-suite.ts';
 import { Matrix } from './matrix.tsx';
@@ -31,7 +31,7 @@ export function renderReport(
 ): string {
   return renderInLanguage(localizer, () =>
     renderDocument(
-      say(msg`Lockstep report: ${titlesOf(results)}`),
+      translate(msg`Lockstep report: ${titlesOf(results)}`),
       <Report results={results} times={times} all={all} similarity={similarity} />,
       { script: SCRIPT },
     ),
@@ -52,32 +52,36 @@ function Report({ results, times, all, similarity }: ReportProps): VNode {
     <main class={isLarge ? 'large' : undefined}>
       <h1>{titlesOf(results)}</h1>
       <p class="soft">
-        {say(
+        {translate(
           msg`${countSubmissions(results.submissions)}, graded with ${pluralize(results.seeds, 'seed')} per test`,
         )}
       </p>
       {describeRemedies(results).map((line) => (
-        <p class="soft">{say(line)}</p>
+        <p class="soft">{translate(line)}</p>
       ))}
       {all !== undefined && <SoFar done={results.submissions.length} all={all} />}
       <HeldGrades results={byName} />
       <Distribution earned={results.submissions.filter(hasRun)} />
       {results.labs.map((lab) => (
         <>
-          <h2>{say(results.labs.length > 1 ? msg`${lab.title}: hardest tests` : 'Hardest tests')}</h2>
+          <h2>{translate(results.labs.length > 1 ? msg`${lab.title}: hardest tests` : 'Hardest tests')}</h2>
           {bySuite(results, lab).map((suite) => (
             <HardestTests {...suite} />
           ))}
         </>
       ))}
-      <h2>{say('Students')}</h2>
+      <h2>{translate('Students')}</h2>
       <p class="search" hidden>
-        <input type="search" placeholder={say('Find a student')} aria-label={say('Find a student')} />
+        <input
+          type="search"
+          placeholder={translate('Find a student')}
+          aria-label={translate('Find a student')}
+        />
       </p>
       {results.labs.length > 1 && <Totals results={byName} />}
       {results.labs.map((lab) => (
         <>
-          {results.labs.length > 1 && <h2>{say(msg`${lab.title}: students`)}</h2>}
+          {results.labs.length > 1 && <h2>{translate(msg`${lab.title}: students`)}</h2>}
           {bySuite(byName, lab).map((suite) => (
             <Matrix {...suite} />
           ))}
@@ -86,12 +90,12 @@ function Report({ results, times, all, similarity }: ReportProps): VNode {
       {similarity && <SimilarCode results={results} similarity={similarity} />}
       <HowToRead results={results} sandboxLayers={times?.walls} />
       <div class="each">
-        <h2>{say('Details by submission')}</h2>
+        <h2>{translate('Details by submission')}</h2>
         <p class="soft">
-          {say('Keep this folder private. To show a student one failing run, run this here:')}{' '}
+          {translate('Keep this folder private. To show a student one failing run, run this here:')}{' '}
           <code>npx lockstep results answer --from . --student ID</code>
         </p>
-        {isLarge && <p class="soft">{say('Choose a student in the table.')}</p>}
+        {isLarge && <p class="soft">{translate('Choose a student in the table.')}</p>}
         {byName.submissions.map((submission) => (
           <SubmissionSection results={results} submission={submission} isLater={isLarge} />
         ))}
@@ -121,11 +125,11 @@ function HowToRead({ results, sandboxLayers }: HowToReadProps): VNode {
   const hidden = results.labs.flatMap(({ tests }) => tests.filter((test) => test.hidden === true)).length;
   return (
     <>
-      <h2>{say('How to read this')}</h2>
-      <p class="soft">{explanationOf(results).map(say).join(' ')}</p>
+      <h2>{translate('How to read this')}</h2>
+      <p class="soft">{explanationOf(results).map(translate).join(' ')}</p>
       {hidden > 0 && (
         <p class="soft">
-          {say(
+          {translate(
             hidden === 1
               ? 'Students do not have the test marked “hidden”.'
               : msg`Students do not have the ${hidden} tests marked “hidden”.`,
@@ -176,7 +180,7 @@ function hasTestOverride({ labs }: SubmissionResult): boolean {
 function SoFar({ done, all }: { readonly done: number; readonly all: number }): VNode {
   return (
     <div class="failure odd">
-      <p>{say(msg`${done} of ${all} submissions are graded so far. Reload this page to see more.`)}</p>
+      <p>{translate(msg`${done} of ${all} submissions are graded so far. Reload this page to see more.`)}</p>
     </div>
   );
 }
@@ -207,11 +211,11 @@ const SANDBOX_LAYERS: Readonly<Record<string, string>> = {
 };
 
 function Sandbox({ layers }: { readonly layers: readonly string[] }): VNode {
-  const added = layers.map((layer) => `${layer} (${say(SANDBOX_LAYERS[layer] ?? '')})`).join('; ');
+  const added = layers.map((layer) => `${layer} (${translate(SANDBOX_LAYERS[layer] ?? '')})`).join('; ');
   return (
     <p class="soft">
-      {say('Every process ran in the JavaScript sandbox and under Node’s permission flags.')}{' '}
-      {say(
+      {translate('Every process ran in the JavaScript sandbox and under Node’s permission flags.')}{' '}
+      {translate(
         layers.length === 0
           ? 'This machine had no operating-system sandbox.'
           : msg`The operating system added ${added}.`,

@@ -6,7 +6,7 @@ import { describeCoverage, describeGroup, type Wording } from '../../similarity/
 import type { Excerpt } from '../../similarity/passages.ts';
 import { groupsOf } from '../../similarity/rings.ts';
 import type { Similarity, SimilarPair } from '../../similarity/similarity.ts';
-import { anchorOf, say } from './language.ts';
+import { anchorOf, translate } from './language.ts';
 
 /** Lists the groups of similar solutions with their passages, and says what was and wasn't compared. */
 export function SimilarCode({
@@ -19,18 +19,18 @@ export function SimilarCode({
   const people = new Map(results.submissions.map((row) => [row.name, visibleText(fullName(row))]));
   const nameOf = (name: string): string => people.get(name) ?? visibleText(name);
   const linkTo = (name: string): VNode => <a href={`#${anchorOf(name)}`}>{nameOf(name)}</a>;
-  const wording: Wording = { say, list: (names) => names.map(nameOf).join(', ') };
+  const wording: Wording = { translate, list: (names) => names.map(nameOf).join(', ') };
   const labOf = (lab: string): VNode | false => results.labs.length > 1 && <code>{lab} </code>;
   return (
     <>
-      <h2 id="similar">{say('Similar code')}</h2>
+      <h2 id="similar">{translate('Similar code')}</h2>
       {pairs.length > 0 && (
         <p class="soft">
-          {say(
+          {translate(
             'The figure is how much of the smaller solution the two share. A match changes no points, and students ' +
               "don't see it. It isn't proof, so read the passages and talk to the students.",
           )}{' '}
-          {say(
+          {translate(
             'A group lists the closest pairs that connect its members, each with up to five passages. ' +
               'Lines that students were given are in gray italics.',
           )}
@@ -45,7 +45,7 @@ export function SimilarCode({
           {group.map((pair) => (
             <Pair pair={pair}>
               {Math.round(pair.share * 100)} % {linkTo(pair.submission)} ↔{' '}
-              {pair.isKnown ? visibleText(say(pair.other)) : linkTo(String(pair.other))}
+              {pair.isKnown ? visibleText(translate(pair.other)) : linkTo(String(pair.other))}
             </Pair>
           ))}
         </div>
@@ -55,7 +55,7 @@ export function SimilarCode({
           {coverage.compared.length > 0 && !pairs.some(({ lab }) => lab === coverage.lab) && (
             <p>
               {labOf(coverage.lab)}
-              {say('No similar code was found in what was compared.')}
+              {translate('No similar code was found in what was compared.')}
             </p>
           )}
           {describeCoverage(coverage, wording).map((line) => (
@@ -66,8 +66,8 @@ export function SimilarCode({
           ))}
           {coverage.compared.length > 0 && (
             <details class="pair soft">
-              <summary>{say('What was compared')}</summary>
-              {wording.list([...coverage.compared, ...coverage.known.map(say)])}
+              <summary>{translate('What was compared')}</summary>
+              {wording.list([...coverage.compared, ...coverage.known.map(translate)])}
             </details>
           )}
         </>
@@ -87,7 +87,9 @@ function Pair({
     <details class="pair">
       <summary>{children}</summary>
       {pair.passages.length === 0 && (
-        <p>{say('The report has no passages for this pair. To read the code, grade with --sources.')}</p>
+        <p>
+          {translate('The report has no passages for this pair. To read the code, grade with --sources.')}
+        </p>
       )}
       {pair.passages.map(([one, other]) => (
         <div class="passage">

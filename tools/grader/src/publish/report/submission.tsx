@@ -23,7 +23,7 @@ import { withCode } from './held-grades.tsx';
 import { LabRemarks } from './lab-remarks.tsx';
 import {
   outOf,
-  say,
+  translate,
   anchorOf,
   describeCommit,
   describeCost,
@@ -58,7 +58,7 @@ function Scores({ results, submission }: RowProps): VNode {
   const share = submission.possible === 0 ? 0 : Math.min(1, submission.points / submission.possible);
   const people = peopleOf(submission);
   const adjustments = submission.status === 'graded' ? adjustmentsOf(submission) : [];
-  const arithmetic = say(formatArithmetic(submission.points, adjustments));
+  const arithmetic = translate(formatArithmetic(submission.points, adjustments));
   return (
     <>
       <header>
@@ -71,15 +71,17 @@ function Scores({ results, submission }: RowProps): VNode {
             <i style={`width:${(share * 100).toFixed(1)}%`} />
           </span>
           {submission.status === 'not-graded'
-            ? say('held')
-            : say(msg`${formatPoints(submission.points)} of ${formatPoints(submission.possible)} points`)}
+            ? translate('held')
+            : translate(
+                msg`${formatPoints(submission.points)} of ${formatPoints(submission.possible)} points`,
+              )}
         </span>
       </header>
       {arithmetic !== '' && <p class="arithmetic">{arithmetic}</p>}
       {submission.holds?.map(({ text, advice }) => (
         <div class="failure odd">
-          <p>{visibleText(say(text))}</p>
-          <p>{withCode(visibleText(say(advice)))}</p>
+          <p>{visibleText(translate(text))}</p>
+          <p>{withCode(visibleText(translate(advice)))}</p>
         </div>
       ))}
       <Remarks results={results} submission={submission} />
@@ -111,7 +113,7 @@ function Remarks({ results, submission }: RowProps): VNode | null {
     ...notes,
   ];
   return remarks.length === 0 ? null : (
-    <p class="soft">{remarks.map((remark) => visibleText(say(remark))).join(' ')}</p>
+    <p class="soft">{remarks.map((remark) => visibleText(translate(remark))).join(' ')}</p>
   );
 }
 
@@ -194,7 +196,7 @@ function LabSection({
       )}
       {result.reason !== undefined && !isExplained && (
         <div class="failure odd">
-          {say(result.reason)
+          {translate(result.reason)
             .split('\n')
             .map((line) => (
               <p>{visibleText(line)}</p>
@@ -202,19 +204,19 @@ function LabSection({
         </div>
       )}
       {result.deductions?.map((one) => (
-        <p>{visibleText(say(describeDeduction(one)))}</p>
+        <p>{visibleText(translate(describeDeduction(one)))}</p>
       ))}
       {result.ceiling !== undefined && (
         <div class="failure">
-          <p>{visibleText(say(describeCeiling(result.ceiling)))}</p>
-          <p>{say(describeCappedPoints(result, result.ceiling))}</p>
+          <p>{visibleText(translate(describeCeiling(result.ceiling)))}</p>
+          <p>{translate(describeCappedPoints(result, result.ceiling))}</p>
         </div>
       )}
       {byHand.map((text) => (
-        <p>{visibleText(say(text))}</p>
+        <p>{visibleText(translate(text))}</p>
       ))}
       {result.status === 'graded' && result.tests.every(({ status }) => status === 'pass') && (
-        <p class="soft">{say('All tests passed with every seed.')}</p>
+        <p class="soft">{translate('All tests passed with every seed.')}</p>
       )}
       {grouped(failed).map((group) => (
         <FailureGroup tests={group} />
@@ -223,7 +225,7 @@ function LabSection({
       {noted.map(({ id, note }) => (
         <div class="failure odd">
           <p>
-            <code>{id}</code>: {visibleText(say(note ?? ''))}
+            <code>{id}</code>: {visibleText(translate(note ?? ''))}
           </p>
         </div>
       ))}
@@ -236,7 +238,7 @@ function NotRun({ tests }: { readonly tests: readonly TestResult[] }): VNode | n
   if (tests.length === 0) return null;
   return (
     <div class="failure odd">
-      <p>{say(NOT_RUN)}</p>
+      <p>{translate(NOT_RUN)}</p>
       <ul class="tests">
         {tests.map(({ id }) => (
           <li>{id}</li>
@@ -262,13 +264,13 @@ function FailureGroup({ tests }: { readonly tests: readonly TestResult[] }): VNo
   return (
     <div class="failure">
       <h4>
-        {causeOf(failure, say)} {failure.property !== 'check' && <Kind kind={failure.kind} />}
+        {causeOf(failure, translate)} {failure.property !== 'check' && <Kind kind={failure.kind} />}
       </h4>
       <FailureText failure={{ verdict: failure, seed: failure.seed }} />
-      <p class="soft">{say(describePlace(first.id, failure))}</p>
+      <p class="soft">{translate(describePlace(first.id, failure))}</p>
       {failure.artefact !== undefined && (
         <p class="soft">
-          {say("To replay the run, from this report's folder:")}{' '}
+          {translate("To replay the run, from this report's folder:")}{' '}
           <code>npx lockstep replay {failure.artefact}</code>
         </p>
       )}
@@ -296,17 +298,17 @@ function describePlace(test: string, { node, atMs, seed }: NonNullable<TestResul
 
 /** Shows the kind of failure unless the headline already does. */
 function Kind({ kind }: { readonly kind: string }): VNode | null {
-  return ['safety', 'liveness', 'budget'].includes(kind) ? <span class="tag">{say(kind)}</span> : null;
+  return ['safety', 'liveness', 'budget'].includes(kind) ? <span class="tag">{translate(kind)}</span> : null;
 }
 
 function FailedTest({ test }: { readonly test: TestResult }): VNode {
   const artefact = test.failure && forTeacher(test.failure).artefact;
-  const seeds = say(msg`${test.passed} of ${test.runs + test.skipped} seeds`);
+  const seeds = translate(msg`${test.passed} of ${test.runs + test.skipped} seeds`);
   const share = `${seeds}, ${formatInterval(test.interval)}`;
   return (
     <li>
       {artefact === undefined ? test.id : <a href={pageOf(artefact)}>{test.id}</a>}{' '}
-      {isSearch(test.id) ? say(msg`found in run ${test.runs}`) : share}; {say(describeCost(test))}
+      {isSearch(test.id) ? translate(msg`found in run ${test.runs}`) : share}; {translate(describeCost(test))}
     </li>
   );
 }

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { adjustmentsOfTotal, formatArithmetic } from '../../settle/arithmetic.ts';
 import { hasScore } from '../../score/has-score.ts';
 import type { Results, SubmissionResult } from '../../formats/results.ts';
-import { formatPoints, say } from './language.ts';
+import { formatPoints, translate } from './language.ts';
 import { SortableHeaders, StudentName } from './matrix.tsx';
 
 /** The final points of a class with several labs. Lateness and an override of the total show only here. */
@@ -46,7 +46,9 @@ function Row({ submission, labs }: { readonly submission: SubmissionResult } & P
           {result === undefined || !hasScore(result) ? '–' : formatPoints(result.points)}
         </td>
       ))}
-      <td class="first how">{isGraded && say(formatArithmetic(points, adjustmentsOfTotal(submission)))}</td>
+      <td class="first how">
+        {isGraded && translate(formatArithmetic(points, adjustmentsOfTotal(submission)))}
+      </td>
     </tr>
   );
 }

@@ -214,8 +214,8 @@ export class Replacements {
     const record = this.#records.get(name);
     if (record !== undefined && (place === undefined || this.isFrom(name, place)))
       return { earlier: await this.#stored(engine, record), replaces: record.replaces };
-    const handin = place === undefined ? undefined : handinAt(name, place, this.#labs);
-    const own = handin && (await sourcesIn(engine, handin));
+    const location = place === undefined ? undefined : handinAt(name, place, this.#labs);
+    const own = location && (await sourcesIn(engine, location));
     if (own !== undefined && isInOtherLanguage(own)) return { earlier: own, replaces: this.#hashes(own) };
     // The student has a newer submission, but the old correction may still apply to the labs that didn't change.
     const stored = record && (await this.#stored(engine, record));
@@ -367,8 +367,8 @@ function handinAt(name: string, place: string, labs: readonly LabInfo[]): Submis
   return own?.problem === undefined ? own?.handin : undefined;
 }
 
-async function sourcesIn(engine: Reader, handin: SubmissionLocation): Promise<Sources | undefined> {
-  const read = await engine.readSubmission(handin);
+async function sourcesIn(engine: Reader, location: SubmissionLocation): Promise<Sources | undefined> {
+  const read = await engine.readSubmission(location);
   return read.ok ? read.sources : undefined;
 }
 

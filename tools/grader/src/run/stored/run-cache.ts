@@ -95,7 +95,7 @@ export interface Runs {
 export class RunCache {
   readonly #file: string;
   readonly #salt: string;
-  readonly #maker: RunProducer;
+  readonly #producer: RunProducer;
   readonly #isReadOnly: boolean;
   /** This cache's salt, and then those of other files, newest first. */
   readonly #salts: readonly string[];
@@ -108,19 +108,19 @@ export class RunCache {
   constructor(
     folder: string,
     origin: Origin,
-    maker: RunProducer,
+    producer: RunProducer,
     others: readonly Runs[],
     isReadOnly: boolean,
   ) {
     const { lab, implementation, ownLayers, suites, goEdition } = origin;
     this.#salt = digest(implementation, ownLayers, suites, goEdition);
     this.#file = join(folder, `${lab}-${implementation.slice(0, 12)}-${this.#salt.slice(0, 12)}.ndjson`);
-    this.#maker = maker;
+    this.#producer = producer;
     this.#isReadOnly = isReadOnly;
     this.#salts = [this.#salt, ...others.map(({ salt }) => salt)];
     for (const run of [...others.flatMap(({ lines }) => lines), ...readLines(this.#file, storedRunSchema)]) {
       this.#runs.getOrInsert(run.key, []).push(run);
-      if (run.version !== maker.version && run.verdict.status === 'pass')
+      if (run.version !== producer.version && run.verdict.status === 'pass')
         this.#passes.getOrInsert(groupOf(run), []).push(run);
     }
   }
@@ -180,13 +180,13 @@ export class RunCache {
   }
 
   #keep(name: string, seed: string, fields: Omit<StoredRun, 'key' | keyof RunProducer>): void {
-    const run = { key: keyOf(this.#salt, name, seed), ...this.#maker, ...fields };
+    const run = { key: keyOf(this.#salt, name, seed), ...this.#producer, ...fields };
     this.#runs.getOrInsert(run.key, []).push(run);
     if (!this.#isReadOnly) appendLine(this.#file, run);
   }
 
   #ownRun(name: string, seed: string): StoredRun | undefined {
-    const { version, programs } = this.#maker;
+    const { version, programs } = this.#producer;
     const runs = this.#runs.get(keyOf(this.#salt, name, seed));
     return runs?.findLast((run) => run.version === version && run.programs === programs);
   }
@@ -194,7 +194,9 @@ export class RunCache {
   /** Only the newest run counts, because the class's points came from it. */
   #earlierPass(name: string, seed: string): StoredRun | undefined {
     const [newest] = this.#salts.flatMap((salt) => this.#runs.get(keyOf(salt, name, seed))?.at(-1) ?? []);
-    return newest?.version !== this.#maker.version && newest?.verdict.status === 'pass' ? newest : undefined;
+    return newest?.version !== this.#producer.version && newest?.verdict.status === 'pass'
+      ? newest
+      : undefined;
   }
 
   /** Passes that miss a required situation too often cost points. That makes them failures, which are repeated. */

@@ -54,11 +54,11 @@ function Replay({ guide, take }: { readonly guide: Guide; readonly take: Playgro
     () => linesOf({ ...take, moves: take.moves.filter(({ call }) => call[0] === 'crash') }),
     [],
   );
-  const still = useMemo(() => new FilmIndex(take.film), []).at(playback.nowMs * 1000);
+  const frame = useMemo(() => new FilmIndex(take.film), []).at(playback.nowMs * 1000);
   const current = lines.findLast(({ atMs }) => atMs <= playback.nowMs) ?? lines[0];
   return (
     <div class="scene">
-      <Stage guide={guide} take={take} still={still} nowMs={playback.nowMs} />
+      <Stage guide={guide} take={take} frame={frame} nowMs={playback.nowMs} />
       <ol>
         {lines.map((line) => (
           <li

@@ -8,9 +8,9 @@ import { nameInCourse } from './lab-order.ts';
 /** A sketch of a system. Each path is a list of `x,y` points, with a machine on each and links in between. */
 type Sketch = readonly string[];
 
-/** Returns the look of a lab. A course's own lab gets a plain one. */
-function lookOf(id: string): readonly [hue: number, sketch: Sketch, summary?: string] {
-  const looks: Readonly<Record<string, ReturnType<typeof lookOf>>> = {
+/** Returns the style of a lab. A course's own lab gets a plain one. */
+function styleOf(id: string): readonly [hue: number, sketch: Sketch, summary?: string] {
+  const looks: Readonly<Record<string, ReturnType<typeof styleOf>>> = {
     mapreduce: [
       28,
       ['46,19 14,12 46,41 14,30 46,19 14,48 46,41'],
@@ -77,7 +77,7 @@ function Emblem({ sketch }: { readonly sketch: Sketch }): VNode {
 /** A lab's card. */
 export function LabCard({ lab }: { readonly lab: LabSummary }): VNode {
   const { labs } = useSite();
-  const [hue, sketch, summary] = lookOf(lab.id);
+  const [hue, sketch, summary] = styleOf(lab.id);
   const hours = lab.hours === undefined ? '' : say('about {1} hours', lab.hours);
   const needed = labs.filter(({ id }) => lab.prerequisites?.includes(id)).map(({ title }) => title);
   return (
@@ -91,16 +91,16 @@ export function LabCard({ lab }: { readonly lab: LabSummary }): VNode {
       <p class="needs">
         {needed.length === 0 ? say('Needs no other lab') : say('Builds on {1}', needed.join(' + '))}
       </p>
-      <ProgressBar headway={labProgressOf(lab)} />
+      <ProgressBar progress={labProgressOf(lab)} />
     </a>
   );
 }
 
 /** The steps and points of a lab so far. */
 export function ProgressBar({
-  headway: { lab, progress, isStarted },
+  progress: { lab, progress, isStarted },
 }: {
-  readonly headway: LabProgress;
+  readonly progress: LabProgress;
 }): VNode {
   const { steps } = lab;
   const done = progress.done.steps;

@@ -12,7 +12,7 @@ export interface LabPageState {
   readonly lab: LabSummary;
   readonly content: LabContent;
   readonly work: UndoableWork;
-  readonly trials: LabTests;
+  readonly labTests: LabTests;
   /** The step that the student is working on, even while they read another page. */
   readonly current: StepPage | undefined;
   /** The steps that the last run has completed. */
@@ -35,7 +35,7 @@ export const LabPageContext: Context<LabPageState | undefined> = createContext<L
 
 /** The {@link LabPageState} of the page. */
 export function useLabPage(): LabPageState {
-  const bench = useContext(LabPageContext);
-  if (bench === undefined) throw new Error('this component belongs in a Workbench');
-  return bench;
+  const page = useContext(LabPageContext);
+  if (page === undefined) throw new Error('this component belongs in a Workbench');
+  return page;
 }

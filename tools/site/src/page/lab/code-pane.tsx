@@ -46,7 +46,7 @@ export function CodePane({
       onLine: (path, line) => latest.current.lines.goToEvent(path, line),
       onDefinition: (definition) => latest.current.bench.open(definition),
       viewpoint: (path) => viewpoints.get()[path],
-      onMove: (path, viewpoint) => viewpoints.note({ [path]: viewpoint }),
+      onMove: (path, viewState) => viewpoints.note({ [path]: viewState }),
     });
     return [editor, types];
   }, [hasTests]);

@@ -21,28 +21,28 @@ const MARKS: Readonly<Record<StepState, State>> = {
 };
 
 /** The mark that a step has, wherever the page lists it. */
-export function stateOfStep({ trials }: LabPageState, { id }: PageStep): State {
-  return MARKS[trials.progress.steps.get(id)?.state ?? 'open'];
+export function stateOfStep({ labTests }: LabPageState, { id }: PageStep): State {
+  return MARKS[labTests.progress.steps.get(id)?.state ?? 'open'];
 }
 
 /** The bar above the handout: the tabs, the points so far, and a segment for each step. */
 export function Header({ panes }: { readonly panes: Panes }): VNode {
-  const bench = useLabPage();
-  const { content, trials, current } = bench;
+  const page = useLabPage();
+  const { content, labTests, current } = page;
   const steps = stepPages(content);
-  const tests = partsIn(content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
-  const tried = tests.flatMap(({ id }) => trials.results[id] ?? []);
+  const tests = partsIn(content, labTests.choice.scope, current?.step).flatMap((part) => part.tests);
+  const tried = tests.flatMap(({ id }) => labTests.results[id] ?? []);
   const shown = tried.find(({ status }) => status === 'fail') ?? tried[0];
   const toTimeline = (): void =>
     panes.wanted !== undefined || shown === undefined
       ? panes.turnTo('run')
-      : bench.showTimeline({ test: shown.test, seed: shown.seed });
+      : page.showTimeline({ test: shown.test, seed: shown.seed });
   const tab = (label: ComponentChildren, isOn: boolean, onClick: () => void, more: object = {}): VNode => (
     <button type="button" aria-pressed={isOn} onClick={onClick} {...more}>
       {label}
     </button>
   );
-  const points = shownPoints(trials.progress.points);
+  const points = shownPoints(labTests.progress.points);
   const isOnContents = panes.side === 'contents';
   const toggleContents = (): void => panes.turnTo(isOnContents && !panes.isOnCode ? 'page' : 'contents');
   return (
@@ -58,17 +58,17 @@ export function Header({ panes }: { readonly panes: Panes }): VNode {
           disabled: panes.wanted === undefined && shown === undefined,
         })}
         <span class="score" hidden={content.stop !== undefined}>
-          <b key={points}>{points}</b> / {formatPoints(trials.progress.maxPoints)}
-          {trials.progress.hasOutdatedPoints && <small>{say('on earlier code')}</small>}
+          <b key={points}>{points}</b> / {formatPoints(labTests.progress.maxPoints)}
+          {labTests.progress.hasOutdatedPoints && <small>{say('on earlier code')}</small>}
         </span>
       </div>
       <div class="segments" aria-hidden="true">
         {steps.map(({ id, title, step }, i) => (
           <a
-            href={bench.href(id)}
+            href={page.href(id)}
             tabIndex={-1}
             title={`${step.id}. ${title}`}
-            class={`is-${stateOfStep(bench, step)} ${id === current?.id ? 'current' : ''} ${
+            class={`is-${stateOfStep(page, step)} ${id === current?.id ? 'current' : ''} ${
               i > 0 && steps[i - 1]?.step.part !== step.part ? 'apart' : ''
             }`}
           />
@@ -80,15 +80,15 @@ export function Header({ panes }: { readonly panes: Panes }): VNode {
 
 /** The list of all pages, with the steps grouped by part. */
 export function Contents({ page, onClose }: { readonly page: string; readonly onClose: () => void }): VNode {
-  const bench = useLabPage();
-  const { lab, content, trials } = bench;
+  const pageState = useLabPage();
+  const { lab, content, labTests } = pageState;
   const list = useRef<HTMLElement>(null);
   useEffect(() => list.current?.querySelector<HTMLElement>('[aria-current]')?.focus(), []);
-  const { steps, done, next, points, maxPoints } = trials.progress;
+  const { steps, done, next, points, maxPoints } = labTests.progress;
   const end = content.pages.findLastIndex(({ step }) => step !== undefined) + 1;
   const link = ({ id, title, step }: Pick<HandoutPage, 'id' | 'title' | 'step'>): VNode => (
-    <a href={bench.href(id)} aria-current={id === page ? 'page' : undefined} onClick={onClose}>
-      {step === undefined ? <span class="mark is-text" /> : <Mark state={stateOfStep(bench, step)} />}
+    <a href={pageState.href(id)} aria-current={id === page ? 'page' : undefined} onClick={onClose}>
+      {step === undefined ? <span class="mark is-text" /> : <Mark state={stateOfStep(pageState, step)} />}
       {step !== undefined && <span class="number">{step.id}</span>}
       <span class="name">{id === 'overview' ? say('Overview') : title}</span>
       {step !== undefined && step.points > 0 && <span class="soft">{formatPoints(step.points)}</span>}
@@ -117,13 +117,13 @@ export function Contents({ page, onClose }: { readonly page: string; readonly on
 }
 
 function PartHeading({ id, onClose }: { readonly id: string; readonly onClose: () => void }): VNode {
-  const { content, trials, href } = useLabPage();
+  const { content, labTests, href } = useLabPage();
   const part = content.parts.find((one) => one.id === id);
-  const { points = 0, maxPoints = 0 } = trials.progress.parts.get(id) ?? {};
+  const { points = 0, maxPoints = 0 } = labTests.progress.parts.get(id) ?? {};
   return (
     <h2>
       {part && formatPartTitle(part)}
-      {trials.progress.done.parts.includes(id) ? (
+      {labTests.progress.done.parts.includes(id) ? (
         <a class="good" href={href(`done-${id}`)} onClick={onClose}>
           {say('Finished')}
         </a>

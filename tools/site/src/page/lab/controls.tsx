@@ -11,20 +11,20 @@ const ONE_SEED = 'one';
 
 /** The bar that chooses and runs tests. */
 export function Controls(): VNode {
-  const { lab, trials, current, run } = useLabPage();
-  const { choice } = trials;
-  const { content } = trials.own;
-  const isRunning = trials.run?.isRunning === true;
+  const { lab, labTests, current, run } = useLabPage();
+  const { choice } = labTests;
+  const { content } = labTests.own;
+  const isRunning = labTests.run?.isRunning === true;
   const hasChoice = lab.isGradedOnOwn !== true && lab.layers.every((id) => hasAsset(referenceAsset(id)));
   return (
     <div class="bar controls">
-      <button type="button" class="primary" onClick={() => (isRunning ? trials.stop() : run())}>
+      <button type="button" class="primary" onClick={() => (isRunning ? labTests.stop() : run())}>
         {isRunning ? say('Stop') : say('Run tests')}
       </button>
       <select
         aria-label={say('Tests to run')}
         value={choice.scope}
-        onChange={({ currentTarget }) => trials.choose({ scope: currentTarget.value })}
+        onChange={({ currentTarget }) => labTests.choose({ scope: currentTarget.value })}
       >
         <option value={STEP}>{say('Step {1}: {2}', current?.step.id ?? '', current?.title ?? '')}</option>
         {!content.stop &&
@@ -41,7 +41,7 @@ export function Controls(): VNode {
             type="checkbox"
             disabled={!hasChoice}
             checked={choice.isOnOwn || !hasChoice}
-            onChange={({ currentTarget }) => trials.choose({ isOnOwn: currentTarget.checked })}
+            onChange={({ currentTarget }) => labTests.choose({ isOnOwn: currentTarget.checked })}
           />{' '}
           {say('On my own {1}', lab.layers.map((id) => lab.standIns?.[id] ?? id).join(', '))}
         </label>
@@ -52,10 +52,10 @@ export function Controls(): VNode {
 }
 
 function Seeds(): VNode {
-  const { trials, run } = useLabPage();
-  const { seeds, seed } = trials.choice;
+  const { labTests, run } = useLabPage();
+  const { seeds, seed } = labTests.choice;
   const choose = (value: string): void =>
-    trials.choose(value === ONE_SEED ? { seed: '1' } : { seed: undefined, seeds: Number(value) });
+    labTests.choose(value === ONE_SEED ? { seed: '1' } : { seed: undefined, seeds: Number(value) });
   return (
     <>
       <label title={say('A seed decides the delays and faults of a run. The same seed gives the same run.')}>
@@ -77,7 +77,7 @@ function Seeds(): VNode {
           maxLength={64}
           placeholder="1"
           value={seed}
-          onInput={({ currentTarget }) => trials.choose({ seed: currentTarget.value.trim() })}
+          onInput={({ currentTarget }) => labTests.choose({ seed: currentTarget.value.trim() })}
           onKeyDown={({ key, ctrlKey, metaKey }) => key === 'Enter' && !ctrlKey && !metaKey && run()}
         />
       )}

@@ -18,13 +18,13 @@ interface Props {
 
 /** What a test does or why it failed, and what the student can do next. */
 export function Details({ test, result, translator, onHints }: Props): VNode {
-  const { content, trials, run, showTimeline, href } = useLabPage();
+  const { content, labTests, run, showTimeline, href } = useLabPage();
   const { failure, unreached, seed = '1' } = result ?? {};
   const step = stepOfTest(content, test.id)?.step;
   const limits = result?.breaksLimit === true ? limitsPage(content) : undefined;
-  const written = async (): Promise<Files | undefined> => (await trials.subjectOf(test.id)).files;
+  const written = async (): Promise<Files | undefined> => (await labTests.subjectOf(test.id)).files;
   // A stop can't choose the tests of earlier steps.
-  const canRun = partsIn(trials.own.content, test.id, undefined).length > 0;
+  const canRun = partsIn(labTests.own.content, test.id, undefined).length > 0;
   return (
     <div class={`details ${failure === undefined ? '' : 'failure'}`}>
       <p>{failure === undefined ? test.about : <b>{translator.text(failure.headline)}</b>}</p>
@@ -46,7 +46,7 @@ export function Details({ test, result, translator, onHints }: Props): VNode {
         </p>
       )}
       {result?.bounds.map((bound) => (
-        <p class="soft">{`${translator.text(bound.name)}: ${sayBound(bound)}`}</p>
+        <p class="soft">{`${translator.text(bound.name)}: ${formatBound(bound)}`}</p>
       ))}
       <p class="ways-on">
         {result !== undefined && (
@@ -74,7 +74,7 @@ export function Details({ test, result, translator, onHints }: Props): VNode {
   );
 }
 
-function sayBound({ value, atLeast, atMost }: BoundResult): string {
+function formatBound({ value, atLeast, atMost }: BoundResult): string {
   const rounded = (number: number): number => Math.round(number * 100) / 100;
   const limits = [
     ...(atLeast === undefined ? [] : [say('at least {1}', rounded(atLeast))]),

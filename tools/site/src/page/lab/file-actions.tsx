@@ -6,13 +6,13 @@ import { useLabPage, type LabPageState } from './bench.ts';
 
 /** The menu's items that add, rename and delete files. `path` is the open file. */
 export function FileActions({ path }: { readonly path: string }): VNode {
-  const bench = useLabPage();
-  const { lab, work, content } = bench;
+  const page = useLabPage();
+  const { lab, work, content } = page;
   // The work may have begun with an older starter.
   const lacksFiles = Object.keys(content.starter).some((name) => !Object.hasOwn(work.files(), name));
   return (
     <>
-      <button type="button" onClick={() => rename(bench)}>
+      <button type="button" onClick={() => rename(page)}>
         {say('New file')}
       </button>
       {lacksFiles && (
@@ -22,7 +22,7 @@ export function FileActions({ path }: { readonly path: string }): VNode {
       )}
       {path !== lab.entry && (
         <>
-          <button type="button" onClick={() => rename(bench, path)}>
+          <button type="button" onClick={() => rename(page, path)}>
             {say('Rename')} {path}
           </button>
           <button type="button" onClick={() => work.save(without(work.files(), path), 'deletion')}>

@@ -138,11 +138,11 @@ function Onward({ href, label }: { readonly href: string; readonly label: string
 
 /** The page that follows a finished part. */
 export function Finished({ part, isFinished }: { readonly part: Part; readonly isFinished: boolean }): VNode {
-  const { lab, content, work, trials, justDone, href } = useLabPage();
+  const { lab, content, work, labTests, justDone, href } = useLabPage();
   if (!isFinished)
     return <h1>{say("{1} isn't finished yet", content.stop?.title ?? formatPartTitle(part))}</h1>;
   if (content.stop) return content.isQuestion ? <FinishedQuestion /> : <FinishedStop />;
-  const { progress } = trials;
+  const { progress } = labTests;
   const next = pageToContinue(content, progress.done.steps);
   const isLabDone =
     next === undefined && content.parts.every(({ id }) => id === '0' || progress.done.parts.includes(id));
@@ -190,7 +190,7 @@ export function Finished({ part, isFinished }: { readonly part: Part; readonly i
       {isLabDone && <Afterwards />}
       <Design page={stepPages(content).findLast(({ step }) => justDone.includes(step.id))} />
       <h2>{say('Your code has passed')}</h2>
-      {!part.tests.every(({ id }) => trials.passesNow(id)) && (
+      {!part.tests.every(({ id }) => labTests.passesNow(id)) && (
         <p class="notice">
           {say('That was an earlier run. Run this part again to check your current code.')}
         </p>

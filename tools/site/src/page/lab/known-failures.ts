@@ -31,12 +31,12 @@ export interface OtherSeeds {
 
 /** Remembers rare failures, repeats them after each run of the tests, and looks for new ones on request. */
 export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
-  const { trials, work } = useLabPage();
-  const { run } = trials;
+  const { labTests, work } = useLabPage();
+  const { run } = labTests;
   // A run from before the layers were switched belongs to the other list.
   const [earlier] = useState(run);
   const known = useSharedMemory<OtherSeeds['known']>(
-    `known/${work.lab}${trials.choice.isOnOwn ? '/own' : ''}`,
+    `known/${work.lab}${labTests.choice.isOnOwn ? '/own' : ''}`,
     {},
   );
   const [passed, setPassed] = useState<OtherSeeds['passed']>();
@@ -73,7 +73,7 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
       if (outcome.verdict.status === 'pass' && outcome.unreached.every((one) => avoidable.includes(one)))
         counts[asked.test] = (counts[asked.test] ?? 0) + 1;
     };
-    const subject = trials.subject();
+    const subject = labTests.subject();
     setPassed(counts);
     setBeganAt(Date.now());
     const showCounts = (): void => setPassed((shown) => shown && { ...counts });
@@ -100,7 +100,7 @@ export function useOtherSeeds(tests: readonly TestSummary[]): OtherSeeds {
 interface BackgroundRuns extends Pick<OtherSeeds, 'doing' | 'error' | 'stop'> {
   start(
     doing: OtherSeeds['doing'],
-    subject: CodeUnderTest,
+    code: CodeUnderTest,
     work: (order: Omit<RunBatchOptions, 'onOutcome'>) => Promise<void>,
   ): Promise<void>;
 }

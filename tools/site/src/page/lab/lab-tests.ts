@@ -60,7 +60,7 @@ export interface LabTests {
   wanted(asked: RequestedRun): Promise<RunCandidates>;
 }
 
-type RunOnce = (code: CodeUnderTest, tested: CodeVersion, step?: PageStep) => Promise<TestRun | undefined>;
+type RunOnce = (code: CodeUnderTest, version: CodeVersion, step?: PageStep) => Promise<TestRun | undefined>;
 
 const FIRST_CHOICE: Choice = { scope: STEP, seeds: COUNTING_SEEDS, seed: undefined, isOnOwn: false };
 
@@ -83,40 +83,40 @@ export function useLabTests(
   /** The code of this page's last run, and of all its runs. History has the files, but not their lower layers. */
   const lastTested = useRef(current);
   const { current: subjects } = useRef(new Map<string, CodeUnderTest>());
-  const runOnce: RunOnce = async (code, tested, step) => {
+  const runOnce: RunOnce = async (code, version, step) => {
     const { scope, seeds, seed } = choice.get();
-    const first = failingIn(progressOn(tested));
+    const first = failingIn(progressOn(version));
     const parts = isOwnScope(scope) ? own.list(code, scope) : partsIn(content, scope, step);
     const run = await testing.start(code, parts, seeds, { seed: seed === '' ? '1' : seed, first });
     const forStep = scope === STEP && step?.tests.length === 0 ? step.id : undefined;
-    return run !== undefined && (await enter(run, tested, forStep)) ? run : undefined;
+    return run !== undefined && (await enter(run, version, forStep)) ? run : undefined;
   };
   const start: LabTests['start'] = async (step) => {
-    const [code, tested] = [subject(), testedNow()];
-    const { passed: before } = progressOn(tested);
-    lastTested.current = tested;
-    subjects.set(versionKey(tested), code);
+    const [code, version] = [subject(), testedNow()];
+    const { passed: before } = progressOn(version);
+    lastTested.current = version;
+    subjects.set(versionKey(version), code);
     setConfirming(false);
     checking.stop();
-    let run = await runOnce(code, tested, step);
+    let run = await runOnce(code, version, step);
     // A newer run may have begun during the check of the earlier steps.
     const due =
-      run && lastTested.current === tested ? partToConfirm(content, progressOn(tested), run) : undefined;
+      run && lastTested.current === version ? partToConfirm(content, progressOn(version), run) : undefined;
     if (due !== undefined) {
       setConfirming(true);
       choice.set({ scope: due });
-      run = await runOnce(code, tested, step);
+      run = await runOnce(code, version, step);
     }
-    if (run === undefined || lastTested.current !== tested) return undefined;
-    return { run, ...doneSince(before, progressOn(tested)) };
+    if (run === undefined || lastTested.current !== version) return undefined;
+    return { run, ...doneSince(before, progressOn(version)) };
   };
   const isChecking = checking.run?.isRunning === true && testing.run?.isRunning !== true;
   const subjectOf: LabTests['subjectOf'] = async (test) => {
     // The caller may have waited for a run, so this render's results may be old.
     const isLive = testing.run?.isRunning === true && testing.run.outcomes.has(test);
-    const tested = isLive ? lastTested.current : progressOn(testedNow()).tests.get(test)?.verdict;
-    if (tested === undefined) return subject();
-    return subjects.get(versionKey(tested)) ?? subject(await WORKSPACES.filesOf(work.lab, tested.code));
+    const version = isLive ? lastTested.current : progressOn(testedNow()).tests.get(test)?.verdict;
+    if (version === undefined) return subject();
+    return subjects.get(versionKey(version)) ?? subject(await WORKSPACES.filesOf(work.lab, version.code));
   };
   return {
     choice: choice.get(),
@@ -180,11 +180,11 @@ function resultsOn(
 }
 
 /** See {@link LabTests.results}. A test that was stopped keeps a result that it already had on that code. */
-function shownResults({ tests }: Progress<Result>, run: TestRun | undefined, tested: CodeVersion): Results {
+function shownResults({ tests }: Progress<Result>, run: TestRun | undefined, version: CodeVersion): Results {
   const results: Record<string, Result> = {};
   for (const [test, { latest, verdict }] of tests) results[test] = run?.outcomes.has(test) ? latest : verdict;
   if (run === undefined) return results;
-  for (const result of resultsOf(run, { ...tested, at: 0 })) {
+  for (const result of resultsOf(run, { ...version, at: 0 })) {
     const known = results[result.test];
     const isNews = result.status === 'unfinished' && (known === undefined || keyOf(known) !== keyOf(result));
     if (run.isRunning || isNews) results[result.test] = result;

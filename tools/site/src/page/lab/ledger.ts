@@ -22,15 +22,15 @@ export interface WorkspaceRuns {
   /** The run of the earlier steps. */
   readonly checking: Testing;
   /** Returns the progress as it would be with this code in the editor, including runs that aren't rendered yet. */
-  progressOn(tested: CodeVersion): Progress<Result>;
+  progressOn(version: CodeVersion): Progress<Result>;
   /**
    * Stores a run. If it has passed the tests of a step, runs the steps before that one with one seed, and stores those.
    * Resolves with `false` if a newer run has replaced that check.
    */
-  enter(run: TestRun, tested: CodeVersion, forStep: StoredRun['forStep']): Promise<boolean>;
+  enter(run: TestRun, version: CodeVersion, forStep: StoredRun['forStep']): Promise<boolean>;
 }
 
-/** Returns the ledger of a workspace. It follows the runs of all tabs. */
+/** Returns a workspace's runs, which include those of all tabs. */
 export function useWorkspaceRuns(
   workspace: string,
   content: LabContent,
@@ -48,18 +48,18 @@ export function useWorkspaceRuns(
     const renewed = runsToRenew(stored(), current, Date.now());
     if (renewed.length > 0) WORKSPACES.addRuns(workspace, head.files, renewed, []);
   }, [progress]);
-  const progressOn: WorkspaceRuns['progressOn'] = (tested) => progressOf(plan, stored(), tested);
-  const store = (run: TestRun, tested: CodeVersion, forStep?: string): void => {
-    const results = resultsOf(run, { ...tested, at: Date.now(), forStep });
+  const progressOn: WorkspaceRuns['progressOn'] = (version) => progressOf(plan, stored(), version);
+  const store = (run: TestRun, version: CodeVersion, forStep?: string): void => {
+    const results = resultsOf(run, { ...version, at: Date.now(), forStep });
     const finished = results.filter(({ status }) => status !== 'unfinished');
     if (finished.length === 0) return;
-    const { steps } = progressOf(plan, [...stored(), ...finished], tested);
+    const { steps } = progressOf(plan, [...stored(), ...finished], version);
     const passed = [...steps].flatMap(([id, { state }]) => (state === 'passed' ? id : []));
     WORKSPACES.addRuns(workspace, run.subject.files ?? {}, finished, passed);
   };
-  const enter: WorkspaceRuns['enter'] = async (run, tested, forStep) => {
-    store(run, tested, forStep);
-    const now = progressOn(tested);
+  const enter: WorkspaceRuns['enter'] = async (run, version, forStep) => {
+    store(run, version, forStep);
+    const now = progressOn(version);
     const passes = (test: string): boolean =>
       now.tests.get(test)?.isCurrent === true && counts(now.tests.get(test)?.verdict);
     const ready = plan.steps
@@ -69,7 +69,7 @@ export function useWorkspaceRuns(
     // After Stop, the student doesn't want to wait for more tests.
     if (tests.length === 0 || run.error !== undefined) return true;
     const check = await checking.start(run.subject, [{ id: '', title: '', tests }], 1, { seed: '1' });
-    if (check !== undefined) store(check, tested);
+    if (check !== undefined) store(check, version);
     return check !== undefined;
   };
   return { progress, checking, progressOn, enter };

@@ -21,7 +21,7 @@ export interface SavedState<T> {
  */
 export function useMemory<T extends object>(name: string, initial: T): SavedState<T> {
   const [, render] = useState({});
-  const [memory] = useState((): SavedState<T> & { readonly flush: () => void } => {
+  const [saved] = useState((): SavedState<T> & { readonly flush: () => void } => {
     let value: T = { ...initial, ...WORKSPACES.fields(name) };
     let unwritten: Partial<T> = {};
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -39,10 +39,10 @@ export function useMemory<T extends object>(name: string, initial: T): SavedStat
     return { get: () => value, set: (change) => (note(change), render({})), note, flush };
   });
   useLayoutEffect(() => {
-    addEventListener('pagehide', memory.flush);
-    return () => (removeEventListener('pagehide', memory.flush), memory.flush());
+    addEventListener('pagehide', saved.flush);
+    return () => (removeEventListener('pagehide', saved.flush), saved.flush());
   }, []);
-  return memory;
+  return saved;
 }
 
 /** Like {@link useMemory}, for what all tabs must agree on. It's written at once, and it follows the other tabs. */

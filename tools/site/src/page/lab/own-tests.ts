@@ -14,7 +14,7 @@ export interface OwnTests {
   /** Why the tests couldn't be listed. */
   readonly error: string | undefined;
   /** Lists the tests again, and resolves with those in a scope. */
-  list(subject: CodeUnderTest, scope: Scope): Promise<Part[]>;
+  list(code: CodeUnderTest, scope: Scope): Promise<Part[]>;
 }
 
 /** Lists the student's own tests when the page opens, and when asked to. */
@@ -26,10 +26,10 @@ export function useOwnTests(content: LabContent, files: Files, subjectOf: () => 
     ...content,
     parts: [...content.parts, { id: OWN_TESTS, title: say('Your own tests (not graded)'), tests: listed }],
   });
-  const refresh = async (subject: CodeUnderTest): Promise<LabContent> => {
+  const refresh = async (code: CodeUnderTest): Promise<LabContent> => {
     let runner: Runner | undefined;
     try {
-      runner = new Runner(subject.lab, await stackOf(subject, labs, say('your code')));
+      runner = new Runner(code.lab, await stackOf(code, labs, say('your code')));
       const listed = await runner.ownTests();
       setListed({ tests: listed });
       return withTests(listed);
@@ -44,6 +44,6 @@ export function useOwnTests(content: LabContent, files: Files, subjectOf: () => 
   return {
     content: hasFiles ? withTests(tests) : content,
     error: hasFiles ? error : undefined,
-    list: async (subject, scope) => partsIn(await refresh(subject), scope, undefined),
+    list: async (code, scope) => partsIn(await refresh(code), scope, undefined),
   };
 }

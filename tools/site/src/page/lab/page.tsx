@@ -15,8 +15,8 @@ import { WorkedSolutionPage } from './worked.tsx';
 
 /** The open page of the handout, above the buttons that lead on. */
 export function Page({ destination }: { readonly destination: Destination }): VNode {
-  const bench = useLabPage();
-  const { lab, content, work, trials, current, href } = bench;
+  const pageState = useLabPage();
+  const { lab, content, work, labTests, current, href } = pageState;
   const { page: id } = destination;
   const at = content.pages.findIndex((one) => one.id === id);
   const page = content.pages[at];
@@ -26,9 +26,9 @@ export function Page({ destination }: { readonly destination: Destination }): VN
   const milestone = milestones(content).find((one) => id === `done-${one.id}`);
   // The last page of a milestone or a stop says that one step has passed, so it follows that step's tick.
   const praised = milestone ?? (content.stop && current?.step);
-  const isTicked = praised === undefined || stateOfStep(bench, praised) === 'pass';
+  const isTicked = praised === undefined || stateOfStep(pageState, praised) === 'pass';
   const isFinished =
-    isTicked && (part ? trials.progress.done.parts.includes(part.id) : milestone !== undefined);
+    isTicked && (part ? labTests.progress.done.parts.includes(part.id) : milestone !== undefined);
   const [previous, next] = page === undefined ? [] : [content.pages[at - 1], content.pages[at + 1]];
   const isAside = page === undefined || at > content.pages.findLastIndex(({ step }) => step !== undefined);
   const worked = page === undefined ? stepAt(content, id) : undefined;

@@ -32,7 +32,7 @@ export function usePanes(
   page: string,
   wantedOf: (asked: RequestedRun) => Promise<RunCandidates>,
 ): Panes {
-  const memory = useMemory<Saved>(`panes/${lab}`, { side: 'page', asked: undefined, page });
+  const saved = useMemory<Saved>(`panes/${lab}`, { side: 'page', asked: undefined, page });
   const [isOnCode, setOnCode] = useState(false);
   const [wanted, setWanted] = useState<RunCandidates>();
   const loading = useRef<Promise<RunCandidates>>(undefined);
@@ -43,21 +43,21 @@ export function usePanes(
     void own?.then((loaded) => loading.current === own && setWanted(loaded));
   };
   useState(() => {
-    const { side, asked, page: last } = memory.get();
+    const { side, asked, page: last } = saved.get();
     if (side === 'run' && asked !== undefined && last === page) load(asked);
-    else memory.note({ side: 'page' });
+    else saved.note({ side: 'page' });
   });
   const turnTo = (to: Side | 'code'): void => {
     setOnCode(to === 'code');
-    if (to !== 'code') memory.set({ side: to });
+    if (to !== 'code') saved.set({ side: to });
   };
   useEffect(() => {
-    if (memory.get().page !== page) turnTo('page');
-    memory.note({ page });
+    if (saved.get().page !== page) turnTo('page');
+    saved.note({ page });
   }, [page]);
   const setRun = (asked: RequestedRun | undefined): void => {
     load(asked);
-    memory.set({ asked, side: asked === undefined ? 'page' : 'run' });
+    saved.set({ asked, side: asked === undefined ? 'page' : 'run' });
   };
-  return { side: memory.get().side, isOnCode, wanted, turnTo, setRun, sideNow: () => memory.get().side };
+  return { side: saved.get().side, isOnCode, wanted, turnTo, setRun, sideNow: () => saved.get().side };
 }

@@ -12,11 +12,12 @@ interface Props {
 
 /** The known failures of tests that pass the usual seeds, and the button that looks for more. */
 export function RareFailures({ tests, translator }: Props): VNode | null {
-  const { trials, showTimeline } = useLabPage();
+  const { labTests, showTimeline } = useLabPage();
   const { known, doing, passed, progress, error, look, stop, forget } = useOtherSeeds(tests);
   // A failure stays in view while the student edits the code.
-  const passing = tests.filter(({ id }) => trials.results[id]?.status === 'pass');
-  if (trials.run?.isRunning === true || passing.length === 0 || trials.choice.seed !== undefined) return null;
+  const passing = tests.filter(({ id }) => labTests.results[id]?.status === 'pass');
+  if (labTests.run?.isRunning === true || passing.length === 0 || labTests.choice.seed !== undefined)
+    return null;
   if (doing === 'repeating') return <p class="rare soft">{say('Repeating known failures…')}</p>;
   const shown = passing
     .flatMap(({ id }) => (known[id] === undefined ? [] : { test: id, ...known[id] }))
@@ -59,7 +60,7 @@ export function RareFailures({ tests, translator }: Props): VNode | null {
           {forgetButton(one.test)}
         </p>
       ))}
-      {tests.every(({ id }) => trials.passesNow(id)) && (
+      {tests.every(({ id }) => labTests.passesNow(id)) && (
         <p>
           <button type="button" class="link" onClick={doing === 'looking' ? stop : look}>
             {doing === 'looking'

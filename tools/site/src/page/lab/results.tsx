@@ -17,13 +17,13 @@ import type { LabTests } from './lab-tests.ts';
 import { TypeErrors } from './type-errors.tsx';
 
 /** What is known of a test, or `undefined` if it has never run. */
-export function stateOfTest(trials: LabTests, test: string): State | undefined {
-  return stateInRun(trials, test) ?? trials.progress.tests.get(test)?.verdict.status;
+export function stateOfTest(labTests: LabTests, test: string): State | undefined {
+  return stateInRun(labTests, test) ?? labTests.progress.tests.get(test)?.verdict.status;
 }
 
 /** The state of a test's row. Unlike {@link stateOfTest}, it's about the seeds that the student has just run. */
-function stateOfRow(trials: LabTests, test: string): State | undefined {
-  return stateInRun(trials, test) ?? trials.results[test]?.status;
+function stateOfRow(labTests: LabTests, test: string): State | undefined {
+  return stateInRun(labTests, test) ?? labTests.results[test]?.status;
 }
 
 function stateInRun({ run, results }: LabTests, test: string): State | undefined {
@@ -32,52 +32,52 @@ function stateInRun({ run, results }: LabTests, test: string): State | undefined
   return run.outcomes.has(test) && status !== 'unfinished' ? status : 'running';
 }
 
-function chosenTests({ trials, current }: LabPageState): TestSummary[] {
-  return partsIn(trials.own.content, trials.choice.scope, current?.step).flatMap((part) => part.tests);
+function chosenTests({ labTests, current }: LabPageState): TestSummary[] {
+  return partsIn(labTests.own.content, labTests.choice.scope, current?.step).flatMap((part) => part.tests);
 }
 
 /** The last step of the chosen tests that waits for earlier steps. Its setbacks include those of the others. */
-function waitingStep(bench: LabPageState): (StepProgress & { readonly id: string }) | undefined {
-  const { content, trials, current } = bench;
-  const chosen = chosenTests(bench).map(({ id }) => id);
+function waitingStep(pageState: LabPageState): (StepProgress & { readonly id: string }) | undefined {
+  const { content, labTests, current } = pageState;
+  const chosen = chosenTests(pageState).map(({ id }) => id);
   return stepPages(content)
     .filter((page) =>
-      trials.choice.scope === STEP
+      labTests.choice.scope === STEP
         ? page.id === current?.id
         : page.step.tests.some((id) => chosen.includes(id)),
     )
     .flatMap(({ step: { id } }) => {
-      const progress = trials.progress.steps.get(id);
+      const progress = labTests.progress.steps.get(id);
       return progress?.state === 'held' || progress?.state === 'unchecked' ? { ...progress, id } : [];
     })
     .at(-1);
 }
 
 /** Lists the chosen tests, after a test of each earlier step that keeps them from counting. */
-export function shownTests(bench: LabPageState): TestSummary[] {
-  const tests = chosenTests(bench);
-  const earlier = testsNamed(bench.content, waitingStep(bench)?.setbacks.map(({ test }) => test) ?? []);
+export function shownTests(page: LabPageState): TestSummary[] {
+  const tests = chosenTests(page);
+  const earlier = testsNamed(page.content, waitingStep(page)?.setbacks.map(({ test }) => test) ?? []);
   return [...earlier.filter((one) => !tests.some(({ id }) => id === one.id)), ...tests];
 }
 
 /** The chosen tests with their latest results, failures first. */
 export function Results({ onHints }: { readonly onHints: () => void }): VNode {
-  const bench = useLabPage();
-  const { trials } = bench;
+  const page = useLabPage();
+  const { labTests } = page;
   const { language } = useSite();
   const { value: translator } = useLoaded(() => loadTranslator(language), []);
   const list = useRef<HTMLDivElement>(null);
   /** The tests that the student has opened or closed since the last run began. */
   const [toggled, setToggled] = useState<Readonly<Record<string, boolean>>>({});
-  const { run } = trials;
+  const { run } = labTests;
   useEffect(() => (setToggled({}), list.current?.scrollTo(0, 0)), [run?.outcomes]);
-  const tests = shownTests(bench);
-  const error = isOwnScope(trials.choice.scope) ? (trials.own.error ?? run?.error) : run?.error;
-  const failed = tests.filter(({ id }) => ['fail', 'void'].includes(stateOfRow(trials, id) ?? ''));
+  const tests = shownTests(page);
+  const error = isOwnScope(labTests.choice.scope) ? (labTests.own.error ?? run?.error) : run?.error;
+  const failed = tests.filter(({ id }) => ['fail', 'void'].includes(stateOfRow(labTests, id) ?? ''));
   return (
     <div class="results" ref={list}>
       <Summary tests={tests} />
-      {trials.progress.deductions.map(({ part, atLeast, seed = '', test }) => (
+      {labTests.progress.deductions.map(({ part, atLeast, seed = '', test }) => (
         <p class="notice">
           {say(
             'Part {1} loses at least {2}, because seed {3} of {4} violated safety.',
@@ -86,10 +86,10 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
             seed,
             test,
           )}{' '}
-          {trials.isStale(test) && say('The code has changed since.')}
+          {labTests.isStale(test) && say('The code has changed since.')}
         </p>
       ))}
-      <RareFailures key={trials.choice.isOnOwn} {...{ tests, translator }} />
+      <RareFailures key={labTests.choice.isOnOwn} {...{ tests, translator }} />
       {error !== undefined && (
         <p class="notice" role="alert">
           <WithPlaces text={error} written={async () => run?.subject.files} />
@@ -103,7 +103,7 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
           return <Row key={test.id} {...{ test, translator, isOpen, onToggle, onHints }} />;
         })}
       </ul>
-      <p class="small-print" hidden={trials.own.content.stop !== undefined}>
+      <p class="small-print" hidden={labTests.own.content.stop !== undefined}>
         {say(
           'These results are for practice. The grader decides your points: ' +
             'it uses other seeds, and may have more tests.',
@@ -114,31 +114,32 @@ export function Results({ onHints }: { readonly onHints: () => void }): VNode {
 }
 
 function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
-  const bench = useLabPage();
-  const { content, trials, run: start, showTimeline } = bench;
-  const { run, isConfirming } = trials;
+  const page = useLabPage();
+  const { content, labTests, run: start, showTimeline } = page;
+  const { run, isConfirming } = labTests;
   if (run?.isRunning === true) return <Running run={run} />;
-  const isStale = tests.some(({ id }) => trials.isStale(id));
+  const isStale = tests.some(({ id }) => labTests.isStale(id));
   // The rows keep their earlier results, but the headline is about the run that the student has just asked for.
   if (run?.error !== undefined && run.outcomes.size === 0)
     return <NoTestRan run={run} hasResults={isStale} />;
   const isLast = isRunOf(run, tests);
   // A stopped run has no result for the tests that it didn't reach.
   const counted = tests.filter(({ id }) => !isLast || run?.outcomes.has(id) === true);
-  const hasChanged = counted.some(({ id }) => trials.isStale(id));
-  const results = counted.flatMap(({ id }) => trials.results[id] ?? []);
+  const hasChanged = counted.some(({ id }) => labTests.isStale(id));
+  const results = counted.flatMap(({ id }) => labTests.results[id] ?? []);
   const count = (status: State): number => results.filter((result) => result.status === status).length;
   const [passed, failed] = [count('pass'), count('fail')];
   const seconds = ((run?.tookMs ?? 0) / 1000).toFixed(1);
   const left = tests.length - passed - failed;
-  const broken = stepOfTest(content, tests.find(({ id }) => trials.results[id]?.status === 'fail')?.id ?? '');
+  const firstFailed = tests.find(({ id }) => labTests.results[id]?.status === 'fail');
+  const broken = stepOfTest(content, firstFailed?.id ?? '');
   const watched = passed === tests.length ? tests.at(-1)?.id : undefined;
   const isTooFew =
-    !isOwnScope(trials.choice.scope) &&
+    !isOwnScope(labTests.choice.scope) &&
     passed === tests.length &&
     results.some(({ seeds }) => seeds < COUNTING_SEEDS) &&
-    tests.some(({ id }) => !trials.progress.passed.tests.includes(id));
-  const hidden = results.flatMap((result) => failureBehind(result, trials) ?? []);
+    tests.some(({ id }) => !labTests.progress.passed.tests.includes(id));
+  const hidden = results.flatMap((result) => failureBehind(result, labTests) ?? []);
   const isGood = passed === tests.length && !isStale && hidden.length === 0;
   return (
     <p class="summary" role="status">
@@ -163,7 +164,7 @@ function Summary({ tests }: { readonly tests: readonly TestSummary[] }): VNode {
         <button
           type="button"
           class="link"
-          onClick={() => showTimeline({ test: watched, seed: trials.results[watched]?.seed ?? '1' })}
+          onClick={() => showTimeline({ test: watched, seed: labTests.results[watched]?.seed ?? '1' })}
         >
           {say('Watch a run')}
         </button>
@@ -189,7 +190,7 @@ function isRunOf(run: TestRun | undefined, tests: readonly TestSummary[]): boole
 }
 
 function NoTestRan({ run, hasResults }: { readonly run: TestRun; readonly hasResults: boolean }): VNode {
-  const hasChanged = !isSame(run.subject.files ?? {}, useLabPage().trials.subject().files ?? {});
+  const hasChanged = !isSame(run.subject.files ?? {}, useLabPage().labTests.subject().files ?? {});
   return (
     <p class="summary" role="status">
       <b class="bad">{say('No test ran.')}</b>
@@ -227,7 +228,7 @@ function MissingTick({ hasPassed }: { readonly hasPassed: boolean }): VNode | nu
 }
 
 function Running({ run }: { readonly run: TestRun }): VNode {
-  const { isChecking, isConfirming } = useLabPage().trials;
+  const { isChecking, isConfirming } = useLabPage().labTests;
   const done = [...run.outcomes.values()].flat().length;
   const all = testsIn(run.parts).reduce((sum, test) => sum + runsLeft(run, test), done);
   const doing = isConfirming ? say('The step has passed. Checking the whole part…') : say('Running…');
@@ -248,11 +249,11 @@ interface RowProps {
 }
 
 function Row({ test, translator, isOpen, onToggle, onHints }: RowProps): VNode {
-  const { trials } = useLabPage();
-  const state = stateOfRow(trials, test.id);
-  const isWaiting = state === 'running' && trials.run?.outcomes.has(test.id) !== true;
-  const result = isWaiting ? undefined : trials.results[test.id];
-  const isStale = result !== undefined && trials.isStale(test.id);
+  const { labTests } = useLabPage();
+  const state = stateOfRow(labTests, test.id);
+  const isWaiting = state === 'running' && labTests.run?.outcomes.has(test.id) !== true;
+  const result = isWaiting ? undefined : labTests.results[test.id];
+  const isStale = result !== undefined && labTests.isStale(test.id);
   return (
     <li data-test={test.id} data-hashes={result?.hashes.join(' ') ?? ''} class={isStale ? 'stale' : ''}>
       <button type="button" class="row" aria-expanded={isOpen} onClick={onToggle}>

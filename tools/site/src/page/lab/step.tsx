@@ -16,7 +16,7 @@ import { Text } from './text.tsx';
 
 /** A step: its text and hints, the tests that it must pass, and where to get more help. */
 export function Step({ page }: { readonly page: StepPage }): VNode {
-  const { lab, content, trials } = useLabPage();
+  const { lab, content, labTests } = useLabPage();
   const { stop } = content;
   const { step } = page;
   const part = content.parts.find(({ id }) => id === step.part);
@@ -35,12 +35,12 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
       </h1>
       {step.preface !== '' && siblings[0] === page && <div class={stop ? 'given' : 'preface'}>{preface}</div>}
       <StepText page={page} />
-      {step.question !== undefined && !trials.progress.passed.steps.includes(step.id) && (
+      {step.question !== undefined && !labTests.progress.passed.steps.includes(step.id) && (
         <p class="soft">
           {say("Answer the question before you run the tests: a failure's report may give the answer away.")}
         </p>
       )}
-      {step.whenDone !== undefined && trials.progress.passed.steps.includes(step.id) && (
+      {step.whenDone !== undefined && labTests.progress.passed.steps.includes(step.id) && (
         <div class="text learned">
           <Text text={{ html: step.whenDone, actions: page.actions }} />
         </div>
@@ -53,13 +53,14 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
             <li key={id}>
               <Mark
                 state={
-                  stateOfTest(trials, id) ?? (trials.progress.passed.tests.includes(id) ? 'pass' : undefined)
+                  stateOfTest(labTests, id) ??
+                  (labTests.progress.passed.tests.includes(id) ? 'pass' : undefined)
                 }
               />
               <b>{title}</b>
               <span class="soft">{points > 0 && formatPoints(points)}</span>
               <p class="soft">
-                {about} {trials.isStale(id) && <em>{say('The code has changed since.')}</em>}
+                {about} {labTests.isStale(id) && <em>{say('The code has changed since.')}</em>}
               </p>
             </li>
           ))}
@@ -78,9 +79,9 @@ export function Step({ page }: { readonly page: StepPage }): VNode {
 
 /** A step's own text. Once the step has passed, our answer to its question unfolds. */
 function StepText({ page }: { readonly page: StepPage }): VNode {
-  const { trials, justDone } = useLabPage();
+  const { labTests, justDone } = useLabPage();
   const root = useRef<HTMLDivElement>(null);
-  const hasPassed = trials.progress.passed.steps.includes(page.step.id);
+  const hasPassed = labTests.progress.passed.steps.includes(page.step.id);
   const isNew = justDone.includes(page.step.id);
   useEffect(() => {
     const design = root.current?.querySelector<HTMLDetailsElement>('.design');
@@ -97,7 +98,7 @@ function StepText({ page }: { readonly page: StepPage }): VNode {
 
 /** Says that tests fail, and if that's only known of other code. */
 function Failure({ tests, text }: { readonly tests: readonly string[]; readonly text: string }): VNode {
-  const { progress } = useLabPage().trials;
+  const { progress } = useLabPage().labTests;
   const isCurrent = tests.some((id) => progress.tests.get(id)?.isCurrent === true);
   return (
     <span>
@@ -114,19 +115,19 @@ interface FooterProps {
 
 /** The bar below a step. It runs the step's tests, and leads on once they pass. */
 export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
-  const bench = useLabPage();
-  const { content, trials, justDone, href } = bench;
-  const isRunning = trials.run?.isRunning === true;
-  const { state, setbacks: [setback] = [] } = trials.progress.steps.get(step.id) ?? {};
-  const isDone = stateOfStep(bench, step) === 'pass' && !isRunning;
+  const pageState = useLabPage();
+  const { content, labTests, justDone, href } = pageState;
+  const isRunning = labTests.run?.isRunning === true;
+  const { state, setbacks: [failure] = [] } = labTests.progress.steps.get(step.id) ?? {};
+  const isDone = stateOfStep(pageState, step) === 'pass' && !isRunning;
   const isNew = isDone && justDone.includes(step.id);
   const tests = testsOfStep(content, step);
-  const failed = tests.filter(({ id }) => stateOfTest(trials, id) === 'fail');
+  const failed = tests.filter(({ id }) => stateOfTest(labTests, id) === 'fail');
   const [path, pathTitle] = content.isQuestion
     ? [QUESTIONS, say('Questions')]
     : [SHORT_COURSE, say('Short course')];
   const test = (): void =>
-    bench.run({ scope: STEP, seed: undefined, seeds: Math.max(COUNTING_SEEDS, trials.choice.seeds) });
+    pageState.run({ scope: STEP, seed: undefined, seeds: Math.max(COUNTING_SEEDS, labTests.choice.seeds) });
   return (
     <footer class={isDone ? `is-done ${isNew ? 'is-new' : ''}` : ''}>
       {back}
@@ -143,8 +144,8 @@ export function StepFooter({ page: { step }, back, next }: FooterProps): VNode {
             </span>
           </>
         )}
-        {setback !== undefined && !isRunning && (
-          <Failure tests={[setback.test]} text={say('Step {1} fails', setback.earlier)} />
+        {failure !== undefined && !isRunning && (
+          <Failure tests={[failure.test]} text={say('Step {1} fails', failure.earlier)} />
         )}
         {failed.length > 0 && !isRunning && (
           <Failure

@@ -14,7 +14,7 @@ import { isClean } from './scores.ts';
 
 /** Finds the ticks of opened work, and says how that went. A search that a reload has interrupted goes on. */
 export function TickSearch(): VNode | null {
-  const { work, trials, current, href } = useLabPage();
+  const { work, labTests, current, href } = useLabPage();
   const [opening] = useStored(() => [WORKSPACES.note(noteOfOpening(work.lab))]);
   const [hasEnded, setEnded] = useState(false);
   const end = (isComplete: boolean): void => {
@@ -23,9 +23,9 @@ export function TickSearch(): VNode | null {
   };
   // The student's own run goes first.
   if (opening !== undefined)
-    return trials.run?.isRunning === true ? null : <Search key={opening} onEnd={end} />;
+    return labTests.run?.isRunning === true ? null : <Search key={opening} onEnd={end} />;
   if (!hasEnded) return null;
-  const { done, steps, next } = trials.progress;
+  const { done, steps, next } = labTests.progress;
   return (
     <p class="hint tick-search" role="status">
       {say('Steps done: {1} of {2}.', done.steps.length, steps.size)}{' '}
@@ -46,16 +46,16 @@ export function TickSearch(): VNode | null {
 
 /** Searches for as long as it's on the page. */
 function Search({ onEnd }: { readonly onEnd: (isComplete: boolean) => void }): VNode {
-  const { content, work, trials } = useLabPage();
-  const [code] = useState(() => ({ subject: trials.subject(), tested: trials.tested() }));
-  const ledger = useWorkspaceRuns(work.lab, content, trials.tested());
+  const { content, work, labTests } = useLabPage();
+  const [code] = useState(() => ({ subject: labTests.subject(), tested: labTests.tested() }));
+  const runs = useWorkspaceRuns(work.lab, content, labTests.tested());
   const [step, setStep] = useState<string>();
   useEffect(() => {
     const closing = new AbortController();
     const search = async (): Promise<void> => {
-      for (const one of stepsToTry(content, ledger, code.tested)) {
+      for (const one of stepsToTry(content, runs, code.tested)) {
         setStep(one.id);
-        const hasPassed = await tryStep(content, ledger, code, one);
+        const hasPassed = await tryStep(content, runs, code, one);
         if (closing.signal.aborted) return;
         if (!hasPassed && one.isOptional !== true) break;
       }
@@ -75,8 +75,8 @@ function Search({ onEnd }: { readonly onEnd: (isComplete: boolean) => void }): V
 }
 
 /** A step without tests gets its tick from the step that it prepares. */
-function stepsToTry(content: LabContent, ledger: WorkspaceRuns, tested: CodeVersion): PageStep[] {
-  const { next, done } = ledger.progressOn(tested);
+function stepsToTry(content: LabContent, runs: WorkspaceRuns, version: CodeVersion): PageStep[] {
+  const { next, done } = runs.progressOn(version);
   const steps = stepPages(content).map(({ step }) => step);
   const ahead = next === undefined ? [] : steps.slice(steps.findIndex(({ id }) => id === next));
   return ahead.filter(({ id, tests }) => tests.length > 0 && !done.steps.includes(id));
@@ -84,13 +84,13 @@ function stepsToTry(content: LabContent, ledger: WorkspaceRuns, tested: CodeVers
 
 async function tryStep(
   content: LabContent,
-  ledger: WorkspaceRuns,
+  runs: WorkspaceRuns,
   { subject, tested }: { readonly subject: CodeUnderTest; readonly tested: CodeVersion },
   step: PageStep,
 ): Promise<boolean> {
-  const run = await ledger.checking.start(subject, partsIn(content, STEP, step), COUNTING_SEEDS);
+  const run = await runs.checking.start(subject, partsIn(content, STEP, step), COUNTING_SEEDS);
   // A failure isn't stored. The student may not have begun the step, and its report could answer the step's question.
   if (run === undefined || !isClean(run)) return false;
-  await ledger.enter(run, tested, undefined);
-  return ledger.progressOn(tested).done.steps.includes(step.id);
+  await runs.enter(run, tested, undefined);
+  return runs.progressOn(tested).done.steps.includes(step.id);
 }

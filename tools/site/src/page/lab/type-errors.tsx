@@ -13,9 +13,9 @@ const MAX_ERRORS = 3;
 
 /** Lists the type errors of the code that ran last, as links. The editor's marks may be out of view. */
 export function TypeErrors(): VNode | null {
-  const { trials, work } = useLabPage();
+  const { labTests, work } = useLabPage();
   const { language } = useSite();
-  const tested = trials.run?.subject.files;
+  const tested = labTests.run?.subject.files;
   const files = useMemo(() => tested ?? work.files(), [tested]);
   const { value: errors = [] } = useLoaded(async () => {
     if (tested !== undefined) return errorsIn(files);

@@ -48,12 +48,12 @@ function isStart({ page }: Destination): boolean {
 /** The page of one lab. It shows a page of the handout or a run, next to the code and its tests. */
 export function Workbench({ lab, anchor, content, below }: Props): VNode {
   const work = useUndoable(useWork(workspaceOf(lab.id, content), content.starter));
-  const trials = useLabTests(lab, content, below, work);
+  const labTests = useLabTests(lab, content, below, work);
   const href = (page: string): string => `${routeOf(lab.id, content)}/${page}`;
   const destination = destinationOf(content, anchor) ??
     destinationOf(content, lastPlaceIn(work.lab)?.page) ?? { page: content.pages[0]?.id ?? 'api' };
-  const current = currentStep(work.lab, content, destination.page, trials);
-  const panes = usePanes(work.lab, destination.page, (asked) => trials.wanted(asked));
+  const current = currentStep(work.lab, content, destination.page, labTests);
+  const panes = usePanes(work.lab, destination.page, (asked) => labTests.wanted(asked));
   // The open file, and the last step that the editor and the choice of tests have moved to.
   const file = useMemory(`file/${work.lab}`, { path: lab.entry, step: '' });
   const [opened, setOpened] = useState<EditorTarget>({ path: file.get().path });
@@ -65,11 +65,11 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
     if (next.isQuiet !== true) panes.turnTo('code');
   };
   const run = async (change: Partial<Choice> = {}): Promise<void> => {
-    trials.choose(change);
+    labTests.choose(change);
     panes.turnTo('code');
     setJustDone([]);
-    const { scope } = { ...trials.choice, ...change };
-    const finished = await trials.start(current?.step);
+    const { scope } = { ...labTests.choice, ...change };
+    const finished = await labTests.start(current?.step);
     if (finished === undefined) return;
     setJustDone(finished.steps);
     // A step's text stays in view, unless the student has the timeline open anyway.
@@ -84,8 +84,8 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
     const isEntered = destination.page === current?.id || (file.get().step === '' && !isStart(destination));
     if (isEntered && current !== undefined && file.get().step !== current.id) {
       file.note({ step: current.id });
-      trials.choose({ scope: STEP, seed: undefined });
-      const start = trials.progress.done.steps.includes(current.step.id)
+      labTests.choose({ scope: STEP, seed: undefined });
+      const start = labTests.progress.done.steps.includes(current.step.id)
         ? undefined
         : startOfWork(current, work.files());
       if (start !== undefined) open({ ...start, isQuiet: true });
@@ -95,11 +95,11 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
     if (destination.target !== undefined) panes.turnTo('page');
     location.replace(href(destination.page));
   }, [anchor]);
-  const bench: LabPageState = {
+  const pageState: LabPageState = {
     lab,
     content,
     work,
-    trials,
+    labTests,
     current,
     justDone,
     solution,
@@ -110,7 +110,7 @@ export function Workbench({ lab, anchor, content, below }: Props): VNode {
     showTimeline: (asked) => (panes.setRun(asked), panes.turnTo('run')),
   };
   return (
-    <LabPageContext.Provider value={bench}>
+    <LabPageContext.Provider value={pageState}>
       <Layout panes={panes} destination={destination} opened={opened} />
     </LabPageContext.Provider>
   );
@@ -149,14 +149,14 @@ function Layout(props: {
   readonly opened: EditorTarget;
 }): VNode {
   const { panes, destination, opened } = props;
-  const bench = useLabPage();
-  const { lab, work, trials, run, open } = bench;
+  const pageState = useLabPage();
+  const { lab, work, labTests, run, open } = pageState;
   const sizes = useMemory('sizes', SIZES);
   const left = panes.side === 'run' || destination.page.startsWith('solution-') ? 'run' : 'page';
   const lower = useRef<'results' | 'failure'>('results');
-  const hasFailed = shownTests(bench).some(({ id }) => trials.results[id]?.status === 'fail');
+  const hasFailed = shownTests(pageState).some(({ id }) => labTests.results[id]?.status === 'fail');
   // The controls must not move while the tests run. An open timeline explains the failure, so the code gets the room.
-  if (trials.run?.isRunning !== true) lower.current = hasFailed && left === 'page' ? 'failure' : 'results';
+  if (labTests.run?.isRunning !== true) lower.current = hasFailed && left === 'page' ? 'failure' : 'results';
   const toEditor = (): void => open({ path: opened.path });
   const shortcuts = { Enter: () => run(), e: toEditor };
   useShortcuts(shortcuts);

@@ -54,7 +54,7 @@ export function LessonPage({ id, lesson, index }: Props): VNode {
   const { clips, latencyMs } = lesson;
   const clip = clips[index] as Clip;
   const { nowMs, isOver, seek } = useClock(clip, index);
-  const still = useMemo(() => new FilmIndex(clip.take.film), [clip]).at(nowMs * 1000);
+  const frame = useMemo(() => new FilmIndex(clip.take.film), [clip]).at(nowMs * 1000);
   const isLast = index === clips.length - 1;
   // The browser's Back button should leave the lesson.
   const goTo = (i: number): void => void (i in clips && location.replace(hrefOfScene(id, i)));
@@ -81,7 +81,7 @@ export function LessonPage({ id, lesson, index }: Props): VNode {
       </header>
       <div class="view">
         <Figures clips={clips.slice(0, isOver ? index + 1 : index)} last={clips.at(-1)} />
-        <Stage guide={{ latencyMs } as Guide} take={clip.take} still={still} nowMs={nowMs} />
+        <Stage guide={{ latencyMs } as Guide} take={clip.take} frame={frame} nowMs={nowMs} />
         {isOver && (
           <Pointer key={index} targets={clip.targets} onClick={clip.isClickable ? onward : undefined} />
         )}

@@ -40,7 +40,7 @@ export function Board(props: Props): VNode {
   const { guide, take, playback, isBusy = false, hasCrashes = true, act, tools, children } = props;
   const { nowMs } = playback;
   const lines = useMemo(() => linesOf(take), [take]);
-  const still = useMemo(() => new FilmIndex(take.film), [take]).at(nowMs * 1000);
+  const frame = useMemo(() => new FilmIndex(take.film), [take]).at(nowMs * 1000);
   const [pickedId, setPickedId] = useState<string>();
   const picked = take.messages.find(
     ({ id, atMs, endMs }) => id === pickedId && atMs <= nowMs && nowMs < endMs,
@@ -56,11 +56,11 @@ export function Board(props: Props): VNode {
   const table = useMemo(
     () => (
       <Table
-        still={still}
+        frame={frame}
         buttonsOf={steady && ((...row) => buttonsOf({ act: steady, hasCrashes, isBusy }, ...row))}
       />
     ),
-    [still, steady, isBusy],
+    [frame, steady, isBusy],
   );
   const count = lines.findLastIndex(({ atMs }) => atMs <= nowMs) + 1;
   const events = useMemo(() => <Events lines={lines.slice(0, count)} playback={playback} />, [lines, count]);
@@ -73,7 +73,7 @@ export function Board(props: Props): VNode {
         <Stage
           guide={guide}
           take={take}
-          still={still}
+          frame={frame}
           nowMs={nowMs}
           controls={controls}
           onPick={onPick}

@@ -25,7 +25,7 @@ export interface Game {
   readonly take: PlaygroundRun | undefined;
   readonly script: Script;
   readonly error: string | undefined;
-  /** True until the take includes the last move. */
+  /** True until the run includes the last move. */
   readonly isBusy: boolean;
   readonly playback: Playback;
   /** True while time waits for the first move. */
@@ -60,7 +60,7 @@ export function useGame({ id, subject, isPaused = false, startMs = 0, ...given }
   );
   const { opening } = first;
   const [script, setScript] = useState(first.script);
-  const { take, moves, error } = useTake(subject, script);
+  const { take, moves, error } = usePlaygroundRun(subject, script);
   const isBusy = moves !== script.moves;
   const endMs = take?.endMs ?? 0;
   const playback = usePlayback(isBusy ? 0 : endMs, { isPlaying: false, nowMs: first.nowMs });
@@ -105,16 +105,16 @@ export function useGame({ id, subject, isPaused = false, startMs = 0, ...given }
 
 interface Recorded {
   readonly take?: PlaygroundRun | undefined;
-  /** The very list that the script had. The take has only a copy. */
+  /** The very list that the script had. The run has only a copy. */
   readonly moves?: readonly Move[];
   readonly error?: string;
 }
 
 /** Keeps the previous take until the next one is ready. */
-function useTake(subject: CodeUnderTest, script: Script): Recorded {
+function usePlaygroundRun(code: CodeUnderTest, script: Script): Recorded {
   const { labs, language } = useSite();
   const [recorded, setRecorded] = useState<Recorded>({});
-  const [starting] = useState(async () => new Runner(subject.lab, await stackOf(subject, labs, '')));
+  const [starting] = useState(async () => new Runner(code.lab, await stackOf(code, labs, '')));
   useEffect(() => () => void starting.then((runner) => runner.close()).catch(() => undefined), []);
   useEffect(() => {
     let isWanted = true;

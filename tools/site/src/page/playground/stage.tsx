@@ -10,7 +10,7 @@ const LOSS_MS = 15;
 interface Props {
   readonly guide: Guide;
   readonly take: PlaygroundRun;
-  readonly still: FilmFrame;
+  readonly frame: FilmFrame;
   readonly nowMs: number;
   /** Absent if the run can't be changed. */
   readonly controls?: Partial<Controls> | undefined;

@@ -23,7 +23,7 @@ export interface Controls {
 
 interface Props {
   readonly film: Film;
-  readonly still: FilmFrame;
+  readonly frame: FilmFrame;
   readonly flights: readonly InFlightMessage[];
   /** The nodes on which the run has gone wrong. */
   readonly blamed?: readonly (string | undefined)[];
@@ -38,7 +38,7 @@ interface Props {
 /** The drawing of a system at one moment. */
 export function Diagram({
   film,
-  still,
+  frame,
   flights,
   blamed = [],
   timerOf,
@@ -46,8 +46,8 @@ export function Diagram({
   onPick,
   pickedId,
 }: Props): VNode {
-  const machines = useMemo(() => new Map(piecesOf(still, 'machine').map((one) => [one.id, one])), [still]);
-  const shapes = useMemo(() => shapesOf(still, machines, blamed, controls), [still, controls, blamed.join()]);
+  const machines = useMemo(() => new Map(piecesOf(frame, 'machine').map((one) => [one.id, one])), [frame]);
+  const shapes = useMemo(() => shapesOf(frame, machines, blamed, controls), [frame, controls, blamed.join()]);
   return (
     <svg
       class="cluster"
@@ -78,20 +78,20 @@ export function Diagram({
 
 /** Returns everything that stands still between two pictures. */
 function shapesOf(
-  still: FilmFrame,
+  frame: FilmFrame,
   machines: ReadonlyMap<string, Machine<string>>,
   blamed: readonly (string | undefined)[],
   controls: Partial<Controls> | undefined,
 ): VNode {
-  const wires = piecesOf(still, 'wire').flatMap((wire) => {
+  const wires = piecesOf(frame, 'wire').flatMap((wire) => {
     const [from, to] = wire.ends.map((end) => machines.get(end));
     return from && to ? [{ wire, segment: [pointOf(from), pointOf(to)] as const }] : [];
   });
   const obstacles = [...machines.values()].map((one) => ({ ...pointOf(one), radius: reachOf(one) }));
   return (
     <g>
-      {piecesOf(still, 'box').map(BoxShape)}
-      {piecesOf(still, 'arrow').map(ArrowShape)}
+      {piecesOf(frame, 'box').map(BoxShape)}
+      {piecesOf(frame, 'arrow').map(ArrowShape)}
       {wires.map(({ wire, segment }) => (
         <WireShape
           key={wire.id}
@@ -110,7 +110,7 @@ function shapesOf(
           onToggle={controls?.onToggleMachine}
         />
       ))}
-      {piecesOf(still, 'token').map((token) => (
+      {piecesOf(frame, 'token').map((token) => (
         <TokenShape key={token.id} token={token} />
       ))}
     </g>

@@ -36,17 +36,17 @@ const ASIDE = [0, 10, -10, 20, -20, 30, -30];
 export function InFlightMessages({ flights, machines, onPick, pickedId }: Props): VNode {
   const taken: { x: number; y: number; half: number }[] = [];
   const trains = new Set<string>();
-  const shapes = flights.slice(0, MAX_FLIGHTS).map((flight) => {
-    const { id, method, isLost = false } = flight;
-    const [from, to] = [machines.get(flight.from), machines.get(flight.to)];
+  const shapes = flights.slice(0, MAX_FLIGHTS).map((message) => {
+    const { id, method, isLost = false } = message;
+    const [from, to] = [machines.get(message.from), machines.get(message.to)];
     if (from === undefined || to === undefined || from === to) return undefined;
-    const text = truncateToWidth(say(flight.label ?? ''), LABEL.widest, LABEL.size);
+    const text = truncateToWidth(say(message.label ?? ''), LABEL.widest, LABEL.size);
     const wanted = text === '' ? 9 : 13 + widthOfText(text, LABEL.size) / 2;
-    const { x, y: onWay, degrees } = placeOf(flight, from, to, wanted);
+    const { x, y: onWay, degrees } = placeOf(message, from, to, wanted);
     const isFree = (y: number): boolean =>
       taken.every((one) => Math.abs(one.x - x) >= one.half + wanted || Math.abs(one.y - y) >= LABEL.height);
     // Of several messages that travel together, one is enough to say what is going on.
-    const train = `${from.id} ${to.id} ${method} ${Math.round(flight.share * 20)}`;
+    const train = `${from.id} ${to.id} ${method} ${Math.round(message.share * 20)}`;
     const free = text === '' || trains.has(train) ? undefined : ASIDE.map((by) => onWay + by).find(isFree);
     trains.add(train);
     const [hasLabel, y] = [free !== undefined, free ?? onWay];
@@ -55,18 +55,18 @@ export function InFlightMessages({ flights, machines, onPick, pickedId }: Props)
     // The arrowhead is at the end that leads.
     const side = hasLabel ? (to.x < from.x ? -1 : 1) : 0;
     const pick = onPick && !isLost ? () => onPick(id) : undefined;
-    const name = `${from.id} → ${to.id} ${flight.isReply ? say('reply to {1}', method) : method}`;
+    const name = `${from.id} → ${to.id} ${message.isReply ? say('reply to {1}', method) : method}`;
     const shape = (
       // A moving message is gone before the click ends.
       <g
         key={id}
-        class={classOfInFlightMessage(flight, id === pickedId)}
+        class={classOfInFlightMessage(message, id === pickedId)}
         data-id={id}
         transform={`translate(${x} ${y})`}
         onPointerDown={pick}
         {...asButton(hasLabel ? `${name}: ${text}` : name, pick)}
       >
-        <title>{text === '' ? name : `${name}: ${say(flight.label ?? '')}`}</title>
+        <title>{text === '' ? name : `${name}: ${say(message.label ?? '')}`}</title>
         <rect class="target" x={-half - 3} y="-12" width={2 * half + 6} height="24" rx="12" />
         {hasLabel && <rect class="pill" x={-half} y="-9" width={2 * half} height={LABEL.height} rx="9" />}
         {hasLabel && (

@@ -28,8 +28,8 @@ export function System({
   const [opening] = useState(cursor);
   const failedAtMs = cursor === opening && failure?.mistake !== undefined ? failure.atMs : undefined;
   const atUs = failedAtMs === undefined ? cursor.atUs : Math.round(failedAtMs * 1000);
-  const still = useMemo(() => new FilmIndex(film), [film]).at(atUs);
-  const time = formatTime(film.isSampled && failedAtMs === undefined ? still.atUs : atUs, 1_000);
+  const frame = useMemo(() => new FilmIndex(film), [film]).at(atUs);
+  const time = formatTime(film.isSampled && failedAtMs === undefined ? frame.atUs : atUs, 1_000);
   const { mistake, node } = failure ?? {};
   // A page opens at the step that decided the failure, which may come just before the verdict.
   const openingUs = useMemo(() => run.steps[firstStep(run)]?.opener.atUs ?? 0, [run]);
@@ -44,8 +44,8 @@ export function System({
         </span>
       </h2>
       <div>
-        <Diagram film={film} still={still} flights={flightsAt(run, atUs)} blamed={blamed} />
-        <Table still={still} />
+        <Diagram film={film} frame={frame} flights={flightsAt(run, atUs)} blamed={blamed} />
+        <Table frame={frame} />
       </div>
     </section>
   );

@@ -5,7 +5,7 @@ import { piecesOf, type FilmFrame } from './film-index.ts';
 import { classOf, formatOutage } from './shapes.tsx';
 
 interface Props {
-  readonly still: FilmFrame;
+  readonly frame: FilmFrame;
   /** Returns a row's buttons. `node` is set if the row belongs to a machine. */
   readonly buttonsOf?:
     | ((row: Row<string>, node: string | undefined, isDown: boolean) => ComponentChildren)
@@ -13,9 +13,9 @@ interface Props {
 }
 
 /** The table beside a drawing: logs and buttons. What the drawing shows already is there only for screen readers. */
-export function Table({ still, buttonsOf }: Props): VNode {
-  const machines = piecesOf(still, 'machine');
-  const rows = piecesOf(still, 'row').sort((a, b) => (a.place ?? 0) - (b.place ?? 0));
+export function Table({ frame, buttonsOf }: Props): VNode {
+  const machines = piecesOf(frame, 'machine');
+  const rows = piecesOf(frame, 'row').sort((a, b) => (a.place ?? 0) - (b.place ?? 0));
   const isUnseen = ({ id, isInPicture, offers = [] }: Row<string>): boolean =>
     isInPicture === true &&
     (buttonsOf === undefined || (offers.length === 0 && !machines.some((one) => id === `row ${one.id}`)));

@@ -27,9 +27,9 @@ const HALF_WEIGHT_DISTANCE = 4;
 const TEST_ACTIONS = new Set(['boot', 'control', 'crash', 'fault']);
 
 /** Traces each work item back through messages, timers and writes. More distant causes get less weight. */
-export function* causes(story: Story, found: EvidenceByWork): Iterable<Clue> {
-  for (const moment of found.keys()) {
-    const chain = chainTo(story, found, moment);
+export function* causes(story: Story, evidence: EvidenceByWork): Iterable<Clue> {
+  for (const moment of evidence.keys()) {
+    const chain = chainTo(story, evidence, moment);
     // Always show the last message before the failure, even if it had no visible effect.
     const lastDelivery = [moment, ...chain].find(isDelivery);
     const visible = chain.filter((work) => isDelivery(work) || effectsOf(story, work).length > 0);
@@ -41,8 +41,8 @@ export function* causes(story: Story, found: EvidenceByWork): Iterable<Clue> {
 }
 
 /** Finds messages that arrived during a write. The node may have acted on them before the write finished. */
-export function* overlaps({ works }: Story, found: EvidenceByWork): Iterable<Clue> {
-  for (const write of found.keys()) {
+export function* overlaps({ works }: Story, evidence: EvidenceByWork): Iterable<Clue> {
+  for (const write of evidence.keys()) {
     if (write.opener.kind !== 'disk-done') continue;
     const start = works.causeOf(write)?.opener.sequence ?? Infinity;
     const end = write.opener.sequence;
@@ -65,8 +65,8 @@ export function* values({ tokens, works }: Story): Iterable<Clue> {
 }
 
 /** Finds the last role change of each server that did more than copy a log. */
-export function* roles({ works, scopes, isReplication }: Story, found: EvidenceByWork): Iterable<Clue> {
-  const actions = [...found.keys()].filter((work) => !isReplication(work));
+export function* roles({ works, scopes, isReplication }: Story, evidence: EvidenceByWork): Iterable<Clue> {
+  const actions = [...evidence.keys()].filter((work) => !isReplication(work));
   const actors = new Set(actions.flatMap((work) => [work.node, messageOf(work)?.from]));
   // Without a log, the server that took over matters even if it has done nothing since.
   const nodes = scopes.length > 0 ? actors : works.nodes;
@@ -91,14 +91,14 @@ function isDelivery(work: WorkItem): boolean {
 }
 
 /** Returns the cause of a work item, the cause of that cause, and so on. */
-function chainTo(story: Story, found: EvidenceByWork, moment: WorkItem): WorkItem[] {
+function chainTo(story: Story, evidence: EvidenceByWork, moment: WorkItem): WorkItem[] {
   // A wrong output leads back through the lab's work to the input behind it.
   const followsLabWork = moment.events.some((event) => isJudgedCall(event, story.violation));
   const chain: WorkItem[] = [];
   let work = moment;
   let effect = moment;
   // Stop where an operation starts. What the client did before that is unrelated.
-  while (chain.length < MAX_CHAIN && !onlyStartsOperations(found, work)) {
+  while (chain.length < MAX_CHAIN && !onlyStartsOperations(evidence, work)) {
     const cause = causeOf(story, work, effect, followsLabWork);
     if (cause === undefined) break;
     chain.push(cause);
@@ -108,8 +108,8 @@ function chainTo(story: Story, found: EvidenceByWork, moment: WorkItem): WorkIte
   return chain;
 }
 
-function onlyStartsOperations(found: EvidenceByWork, work: WorkItem): boolean {
-  const notes = found.get(work)?.notes ?? [];
+function onlyStartsOperations(evidence: EvidenceByWork, work: WorkItem): boolean {
+  const notes = evidence.get(work)?.notes ?? [];
   return notes.length > 0 && notes.every((note) => idOf(note) === 'trace/calls');
 }
 

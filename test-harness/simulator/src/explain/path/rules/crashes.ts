@@ -3,24 +3,24 @@ import { effectsOf, type Clue, type EvidenceByWork, type Story } from '../story.
 import type { WorkItem } from '../../../trace/work-items.ts';
 
 /** Finds the crashes and reboots that may have made a node forget what it did. */
-export function* crashes(story: Story, found: EvidenceByWork): Iterable<Clue> {
+export function* crashes(story: Story, evidence: EvidenceByWork): Iterable<Clue> {
   const { works } = story;
   // An action is a step that another rule has found, or its cause, such as the sending of the message that it handled.
-  const stepsAndCauses = [...found.keys()].flatMap((work) => [work, works.causeOf(work) ?? work]);
+  const stepsAndCauses = [...evidence.keys()].flatMap((work) => [work, works.causeOf(work) ?? work]);
   const isBareRestart = (work: WorkItem): boolean =>
     isBootOrCrash(work) && effectsOf(story, work).length === 0;
   const actions = stepsAndCauses.filter((work) => !isBareRestart(work));
   for (const crash of works.all) {
     if (crash.opener.kind !== 'crash') continue;
     const nodeActions = actions.filter(({ node }) => node === crash.node);
-    yield* cluesOfCrash(story, found, crash, nodeActions);
+    yield* cluesOfCrash(story, evidence, crash, nodeActions);
   }
 }
 
 /** Returns a crash and the boot after it, if the crash follows one of the node's relevant `actions`. */
 function cluesOfCrash(
   { works }: Story,
-  found: EvidenceByWork,
+  evidence: EvidenceByWork,
   crash: WorkItem,
   actions: readonly WorkItem[],
 ): Clue[] {
@@ -35,7 +35,7 @@ function cluesOfCrash(
 
   // If the node only caused steps of others, show its crash only if it acts again later.
   const actsAgain = sequences.some((sequence) => sequence > crashedAt);
-  const hasOwnStep = actions.some((work) => found.has(work));
+  const hasOwnStep = actions.some((work) => evidence.has(work));
   if (!actsAgain && !hasOwnStep) return [];
 
   // A node that never acts again can't act on what it forgot, so its crash gets half the weight.

@@ -19,8 +19,8 @@ const MAX_SHOWN = 8;
 const MAX_WORKS = 5_000;
 
 /** Finds the last network fault before the first step, and the last one before the final step. */
-export function* network({ works }: Story, found: EvidenceByWork): Iterable<Clue> {
-  const sequences = [...found.keys()].map(({ opener }) => opener.sequence);
+export function* network({ works }: Story, evidence: EvidenceByWork): Iterable<Clue> {
+  const sequences = [...evidence.keys()].map(({ opener }) => opener.sequence);
   yield { work: works.lastOf(undefined, 'fault', Math.min(...sequences)) };
   yield { work: works.lastOf(undefined, 'fault', Math.max(...sequences)) };
 }
