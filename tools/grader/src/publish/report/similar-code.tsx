@@ -1,3 +1,4 @@
+import { msg } from '@lockstep/sentences';
 import { visibleText } from '@lockstep/test-harness/trace';
 import type { ComponentChildren, VNode } from 'preact';
 import { fullName } from '../../formats/row-names.ts';
@@ -27,12 +28,12 @@ export function SimilarCode({
       {pairs.length > 0 && (
         <p class="soft">
           {translate(
-            'The figure is how much of the smaller solution the two share. A match changes no points, and students ' +
-              "don't see it. It isn't proof, so read the passages and talk to the students.",
+            msg`The figure is how much of the smaller solution the two share. A match changes no points, and students
+              don't see it. It isn't proof, so read the passages and talk to the students.`,
           )}{' '}
           {translate(
-            'A group lists the closest pairs that connect its members, each with up to five passages. ' +
-              'Lines that students were given are in gray italics.',
+            msg`A group lists the closest pairs that connect its members, each with up to five passages.
+              Lines that students were given are in gray italics.`,
           )}
         </p>
       )}
