@@ -248,7 +248,7 @@ function groupsOf(values: NodeValues, before: NodeValues): Map<string, string[]>
   return new Map([...groups].sort(([a], [b]) => rank(a) - rank(b)));
 }
 
-interface GroupProps extends Pick<CardProps, 'held' | 'before' | 'atUs' | 'writers'> {
+interface GroupProps extends Pick<CardProps, 'values' | 'before' | 'atUs' | 'writers'> {
   readonly group: string;
   readonly names: readonly string[];
 }
