@@ -1,7 +1,7 @@
 import * as programs from '@lockstep/test-harness/programs';
-import { cpSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { exportCommand } from '../src/commands/results/export.ts';
 import { readRows } from '../src/commands/results/rows.ts';
 import { lockstep, makeFolder, quietIo, ROOT } from './run-cli.ts';
@@ -45,8 +45,8 @@ test('an export shows old and new points, and the cells that it leaves unchanged
 });
 
 test('an export names the file that it wrote', async () => {
-  const { err } = await lockstep(['results', 'export', 'pages', '--from', SAMPLE, '--to', 'pages.zip'], {
-    cwd: makeFolder(),
+  const { err } = await lockstep(['results', 'export', 'pages', '--from', '.', '--to', 'pages.zip'], {
+    cwd: makeFolder({ 'results.json': readFileSync(join(SAMPLE, 'results.json'), 'utf8') }),
   });
   expect(err).toContain('The export is in pages.zip.');
 });
@@ -126,11 +126,42 @@ describe('--to', () => {
     expect(readFileSync(copy, 'utf8')).not.toContain('<testsuite');
   });
 
-  test('repeats an export that another installation has written', async () => {
-    const from = folderWith();
-    const to = join(from, 'import.csv');
+  /** Returns a term's folder, with the results of two assignments. */
+  function termFolder(files: Readonly<Record<string, string>> = {}): string {
+    const results = readFileSync(join(SAMPLE, 'results.json'), 'utf8');
+    return makeFolder({ 'results/a/results.json': results, 'results/b/results.json': results, ...files });
+  }
+
+  function loseCache(): void {
+    const read = vi.spyOn(programs, 'readCachedJson').mockReturnValue(undefined);
+    onTestFinished(() => read.mockRestore());
+  }
+
+  test.each(['a', 'b'])("lets a second grader's export of %s replace the first one's of a", async (name) => {
+    const [first, second] = [termFolder(), makeFolder()];
+    await write('junit', join(first, 'results/a'), join(first, 'import.csv'));
+    cpSync(first, second, { recursive: true });
+    loseCache();
+    const [from, to] = [join(second, 'results', name), join(second, 'import.csv')];
     await write('csv', from, to);
-    vi.spyOn(programs, 'readCachedJson').mockReturnValueOnce(undefined);
+    expect(readFileSync(to, 'utf8')).toMatch(/^\ufeffid,/);
+    writeFileSync(to, 'mine');
+    await expect(write('csv', from, to)).rejects.toThrow('write over it with --force');
+  });
+
+  test("replaces an export of results that couldn't record it", async () => {
+    const term = termFolder({ 'results/a/export-digests': 'a file is in the way' });
+    const [from, to] = [join(term, 'results/a'), join(term, 'import.csv')];
+    await write('junit', from, to);
+    await expect(write('csv', from, to)).resolves.toBe(0);
+  });
+
+  test('repeats an export that has no record', async () => {
+    const term = termFolder();
+    const [from, to] = [join(term, 'results/a'), join(term, 'import.csv')];
+    await write('csv', from, to);
+    rmSync(join(from, 'export-digests'), { recursive: true });
+    loseCache();
     await expect(write('csv', from, to)).resolves.toBe(0);
   });
 

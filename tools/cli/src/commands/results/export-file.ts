@@ -1,14 +1,9 @@
-/*
- * One file name often serves all assignments, so no results folder knows whether the file is an export. The cache has a
- * digest of each export that we wrote. We take any other file for the teacher's own.
- */
 import { checkOutput, isStream } from '@lockstep/files';
 import { GradingError, namedLists, readGradingConfig, ResultsFolder } from '@lockstep/grader';
-import { writeCachedJson, readCachedJson } from '@lockstep/test-harness/programs';
-import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { writeOutput } from '../../system/write-output.ts';
+import { isRecordedExport, recordExport } from './export-digests.ts';
 
 interface Inputs {
   readonly from: string;
@@ -19,25 +14,27 @@ interface Inputs {
 /** The file of `--to`. */
 export class ExportFile {
   readonly path: string;
+  readonly #from: string;
   readonly #force: boolean | undefined;
 
   /** Throws if the file is an input. An export leaves out most of a gradebook's columns and some of its rows. */
   constructor(path: string, { from, roster, force }: Inputs) {
     this.path = path;
+    this.#from = from;
     this.#force = force;
     if (!existsSync(path)) return;
     const stored = ['results.json', 'times.json', 'exports.json'].map((name) => join(from, name));
     checkOutput(path, { inputs: [roster, ...stored, ...listsOf(from)], isOurs: () => true });
   }
 
-  /** Throws if the file is the teacher's own. Another installation has another cache, but makes the same export. */
+  /** Throws if the file is the teacher's own. Replacing a file with the same content destroys nothing. */
   checkFor(content: string | Uint8Array): void {
     const isOurs = (): boolean => this.#isOurs() || readFileSync(this.path).equals(Buffer.from(content));
     checkOutput(this.path, { isOurs, force: this.#force });
   }
 
   write(content: string | Uint8Array): void {
-    writeCachedJson(noteOn(content), true);
+    recordExport(this.#from, content);
     writeOutput(this.path, content, { isPrivate: true });
   }
 
@@ -57,16 +54,12 @@ export class ExportFile {
   #isOurs(): boolean {
     if (isStream(this.path)) return false;
     try {
-      return readCachedJson(noteOn(readFileSync(this.path)), Boolean) === true;
+      return isRecordedExport(this.#from, readFileSync(this.path));
     } catch {
       // A file that we can't read is no export of ours.
       return false;
     }
   }
-}
-
-function noteOn(content: string | Uint8Array): string {
-  return join('exported', createHash('sha256').update(content).digest('hex'));
 }
 
 /** The settings of a results folder, and the lists that they name. */

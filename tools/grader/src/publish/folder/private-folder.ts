@@ -7,6 +7,7 @@ const ENTRIES = new Set([
   'answers',
   'code',
   'earlier',
+  'export-digests',
   'exports.json',
   'failures',
   'oral',
