@@ -1,9 +1,14 @@
 import { expect, test } from '@lockstep/lab-primary-backup/test';
 
-test('a write survives the crash of the primary', { servers: 2 }, async (cluster) => {
+// Part A has no Output Rule. From part B on, remove this setting, so that the judges check the rule.
+const settings = { holdsOutputs: false };
+
+test('the backup catches up after a lost message', { servers: 2, settings }, async (cluster) => {
+  // Without `await`, the script goes on while the fault waits for its message.
+  void cluster.drop({ from: 'n1', to: 'n2' });
   // Client 1 talks to the guest, which is a key/value server.
   await cluster.kv.put(1, 'x', 'a');
-  cluster.crash(cluster.live);
-  expect(await cluster.nextLive()).toBe('n2');
-  expect(await cluster.kv.get(1, 'x')).toBe('a');
+  await cluster.sleep(2000);
+  // `countOf` returns how many instructions a server's guest has executed.
+  expect(cluster.countOf('n2')).toBe(cluster.countOf('n1'));
 });

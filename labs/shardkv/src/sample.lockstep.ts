@@ -1,11 +1,10 @@
 import { expect, test } from '@lockstep/lab-shardkv/test';
 
-test('a value moves with its shard while a leader is down', { settings: { groups: 2 } }, async (cluster) => {
-  await cluster.join(1);
-  const clerk = cluster.clerk();
-  await clerk.put('x', 'a');
-  await cluster.join(2);
-  await cluster.leave(1);
-  cluster.crash(await cluster.waitForLeader(cluster.group(1).servers));
-  expect((await clerk.get('x')).value).toBe('a');
+test('a join survives the crash of a leader', { settings: { groups: 0 } }, async (cluster) => {
+  // With `groups: 0`, only the controller runs, and a group is just a list of names.
+  await cluster.administer('a join', (administrator) => administrator.join({ 1: ['x', 'y', 'z'] }));
+  cluster.crash(await cluster.waitForLeader());
+  await cluster.administer('a query', async (administrator) => {
+    expect((await administrator.query()).number).toBe(1);
+  });
 });

@@ -2,6 +2,7 @@ import { readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { discoverLabs } from '@lockstep/test-harness/runner';
 import { describe, expect, test } from 'vitest';
+import { readSteps } from '../src/labs/handout-order.ts';
 import { suiteWith, THROWS } from './own-suite.ts';
 import { lockstep, makeFolder, ROOT } from './run-cli.ts';
 
@@ -92,5 +93,19 @@ describe('the generated sample suite', async () => {
     const run = ['test', lab, '--suite', 'mine/hidden.ts', '--part', 'H', '--seed', '1'];
     const { status, out } = await lockstep(run, { cwd });
     expect([status, out]).toEqual([0, expect.stringContaining(`✓ ${lab}/H/`)]);
+  });
+});
+
+describe("a student's sample test", async () => {
+  const labs = (await discoverLabs()).filter(({ id }) => isFull || id === 'kv');
+  test.for(labs)('passes with our code for part A of $id', async (lab) => {
+    const cwd = makeFolder({});
+    const step = readSteps(lab).find(({ part }) => part === 'B');
+    expect.assert(step !== undefined);
+    await lockstep(['new', lab.id, 'mine', '--step', step.id], { cwd });
+    await lockstep(['new', lab.id, 'mine', '--test'], { cwd });
+    const run = ['test', lab.id, '--impl', 'mine', '--part', 'T', '--jobs', '1'];
+    const { status, out } = await lockstep(run, { cwd });
+    expect([status, out]).toEqual([0, expect.stringContaining(`✓ ${lab.id}/T/`)]);
   });
 });
