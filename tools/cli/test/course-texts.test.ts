@@ -10,7 +10,7 @@ import { ownWork } from '../src/code/own-work.ts';
 import { handoutsOf } from '../src/commands/course/course.ts';
 import { planUpdate, type Texts } from '../src/commands/course/merge.ts';
 import { termsOf } from '../src/commands/course/terms.ts';
-import { courseTexts } from '../src/commands/course/texts.ts';
+import { courseTexts, projectTexts } from '../src/commands/course/texts.ts';
 import { unmarked } from '../src/commands/course/values.ts';
 import { findLab } from '../src/labs/choose.ts';
 import { goFolders } from '../src/labs/go-course.ts';
@@ -146,6 +146,31 @@ describe('a course in Go', () => {
     expect(String(writes.get('README.md'))).toBe(inGo.read('README.md').replace('the labs', 'CS 451'));
     expect([...conflicts]).toEqual([]);
     expect(added).toContain('labs/raft/go.md');
+  });
+});
+
+describe("a course's README", () => {
+  test.each([
+    ['README.md', 'docs/vitest.md'],
+    ['README.zh-CN.md', 'docs/zh-CN/vitest.md'],
+  ])('for TypeScript, %s has its labs and links to pages in its language', async (path, vitest) => {
+    const text = (await courseOf('', ['kv', 'raft'])).read(path);
+    expect(text).toContain(`(labs/raft/${path}) | \`work/raft/raft.ts\` | \`npx lockstep test week2\` |`);
+    for (const part of ['test kv --part A', '`work/kv`', 'submit week1', `](${vitest})`])
+      expect(text).toContain(part);
+    expect(text).not.toMatch(/lab3a|<!--/);
+  });
+
+  test('leads to its translation, and says how to get Chinese output', () => {
+    for (const { read } of [inGo, inTypeScript]) {
+      expect(read('README.md')).toMatch(/\]\(README\.zh-CN\.md\).*--lang zh-CN/);
+      expect(read('README.zh-CN.md')).toMatch(/\]\(README\.md\).*--lang zh-CN/);
+    }
+  });
+
+  test("links to the English handout of a lab that has no other", () => {
+    const lab = { ...findLab(all, 'raft'), folder: makeFolder({ 'README.md': '' }) };
+    expect(projectTexts([lab]).get('README.zh-CN.md')).toContain('(labs/raft/README.md)');
   });
 });
 

@@ -1,44 +1,35 @@
-/* The README and the pages of a course in Go. Their prose comes from `docs`, where it's translated. */
+/* The pages of a course in Go. Their prose comes from `docs`, where it's translated. */
 import { msg, type Text } from '@lockstep/sentences';
 import { ANY_EDITION } from '@lockstep/grader/run/class-edition';
-import { REPO_ROOT, type CourseTerms, type LabInfo } from '@lockstep/test-harness/runner';
-import { existsSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
+import { posix } from 'node:path';
 import { goFolders } from '../../labs/go-course.ts';
 import { LANGUAGES, type Language } from '../../language/language.ts';
 import { translate } from '../../language/translate.ts';
-import { readText } from '../../system/read-files.ts';
+import { codeList, docsPath, fileName, forCourse, languagesOf, readDocsPage } from './docs-pages.ts';
 import { assignmentsText, layerRules, RELATIVE_LINK, STUDENT_PAGES } from './handouts.ts';
 import type { Texts } from './merge.ts';
 import { sentencesOf } from '../../labs/course-scoring.ts';
 
-/** The part of a page in `docs` that students get. */
-const FOR_COURSE = /<!-- course -->\n([^]*?)<!-- \/course -->\n/g;
-/** In `docs/go-course.md`, this row stands for the course's labs. */
-const SAMPLE_ROW = /^\| Raft \|.*/m;
-/** This name stands for the first assignment in Go. */
-const SAMPLE_NAME = 'lab3a';
 const MIT = 'https://pdos.csail.mit.edu/6.824/';
 const HANDOUT = /^labs\/[^/]+\/README\./;
 
-/** What these texts depend on. */
+/** What a lab's page depends on. */
 interface GoCourse {
-  readonly labs: readonly LabInfo[];
   readonly terms: ReadonlyMap<string, CourseTerms>;
   readonly year: string;
   readonly language: Language;
 }
 
-/** Returns the README, the reference page and a page for each lab in Go, in every language and by path. */
+/** Returns the reference page and a page for each lab in Go, in every language and by path. */
 export function goTexts(
   labs: readonly LabInfo[],
   terms: ReadonlyMap<string, CourseTerms>,
   year: string,
 ): Texts {
   const texts = new Map<string, string>();
-  for (const language of LANGUAGES.filter((one) => existsSync(join(REPO_ROOT, docsPath('go-course', one))))) {
-    const course = { labs, terms, year, language };
-    texts.set(fileName('README', language), readme(course));
+  for (const language of languagesOf('go-course')) {
+    const course = { terms, year, language };
     texts.set(docsPath('go', language), referencePage(language));
     for (const lab of labs.filter(({ id }) => goFolders(id, year).length > 0))
       texts.set(`labs/${lab.id}/${fileName('go', language)}`, labPage(lab, course));
@@ -70,31 +61,9 @@ export function withLinksToGo(texts: Texts): Texts {
   return marked;
 }
 
-function readme({ labs, terms, year, language }: GoCourse): string {
-  const localized = (text: Text): string => translate(text, language);
-  const namesOf = (lab: string): string[] =>
-    terms.get(lab)?.assignments?.map(({ assignment = lab }) => assignment) ?? [lab];
-  const inGo = labs.filter(({ id }) => goFolders(id, year).length > 0);
-  const rows = labs.map((lab) => {
-    const [page, code] = inGo.includes(lab)
-      ? [fileName('go', language), goFolders(lab.id, year)]
-      : [fileName('README', language), [`work/${lab.id}/${lab.entry}`]];
-    const commands = namesOf(lab.id).map((name) => `npx lockstep test ${name}`);
-    return `| [${localized(lab.title)}](labs/${lab.id}/${page}) | ${codeList(code)} | ${codeList(commands)} |`;
-  });
-  const [first = SAMPLE_NAME] = inGo.flatMap(({ id }) => namesOf(id));
-  const page = readText(join(REPO_ROOT, docsPath('go-course', language)));
-  const body = forCourse(page)
-    .replaceAll(SAMPLE_NAME, first)
-    .replaceAll('(go.md', `(${docsPath('go', language)}`)
-    .replace(SAMPLE_ROW, () => rows.join('\n'));
-  const onTypeScript = inGo.length === labs.length ? '' : page.slice(page.lastIndexOf('\n## ') + 1);
-  return `# ${localized('Distributed systems: the labs')}\n\n${body}${onTypeScript}`.trimEnd() + '\n';
-}
-
 /** A course has no global command, and none of the pages that `docs/go.md` links to. */
 function referencePage(language: Language): string {
-  const sections = forCourse(readText(join(REPO_ROOT, docsPath('go', language))))
+  const sections = forCourse(readDocsPage('go', language))
     .replace(/(?<=`|^ +)lockstep /gm, 'npx lockstep ')
     .replace(RELATIVE_LINK, '$1');
   return `# ${translate('Go in Lockstep: the reference', language)}\n\n${sections.trimEnd()}\n`;
@@ -131,20 +100,4 @@ function withoutLayerRules(terms: CourseTerms, layers: readonly string[]): Cours
     rules: terms.rules.filter((rule) => !ofLayers.some(({ id }) => id === phrases.get(rule)?.id)),
     ...(terms.assignments && { assignments: terms.assignments.map((one) => withoutLayerRules(one, layers)) }),
   };
-}
-
-function forCourse(page: string): string {
-  return [...page.matchAll(FOR_COURSE)].map(([, passage]) => passage).join('');
-}
-
-function codeList(items: readonly string[]): string {
-  return items.map((item) => `\`${item}\``).join(', ');
-}
-
-function fileName(name: string, language: Language): string {
-  return language === 'en' ? `${name}.md` : `${name}.${language}.md`;
-}
-
-function docsPath(name: string, language: Language): string {
-  return language === 'en' ? `docs/${name}.md` : `docs/${language}/${name}.md`;
 }

@@ -3,6 +3,7 @@ import type { CourseTerms, LabInfo } from '@lockstep/test-harness/runner';
 import { goYearOf, goFolders } from '../../labs/go-course.ts';
 import { goTexts, withLinksToGo } from './go-texts.ts';
 import type { Texts } from './merge.ts';
+import { readmeTexts } from './readme.ts';
 
 /** Where a course has its {@link SITE_WORKFLOW}. */
 export const SITE_WORKFLOW_PATH = '.github/workflows/site.yml';
@@ -32,7 +33,8 @@ export function projectTexts(
   const year = goYearOf(terms.values());
   const isInGo = year !== undefined && labs.some(({ id }) => goFolders(id, year).length > 0);
   return new Map([
-    ...(isInGo ? goTexts(labs, terms, year) : [['README.md', readmeText(labs, terms)] as const]),
+    ...readmeTexts({ labs, terms, year: isInGo ? year : undefined }),
+    ...(isInGo ? goTexts(labs, terms, year) : []),
     ['.gitignore', GIT_IGNORE],
     ['.github/workflows/labs.yml', workflowText(labs, isInGo)],
     [SITE_WORKFLOW_PATH, SITE_WORKFLOW],
@@ -47,47 +49,6 @@ export function manifestText(): string {
     type: 'module',
     scripts: { test: 'lockstep test' },
   });
-}
-
-/** Returns the README of a course in TypeScript. */
-function readmeText(labs: readonly LabInfo[], terms: ReadonlyMap<string, CourseTerms>): string {
-  const namesOf = (lab: string): string[] =>
-    terms.get(lab)?.assignments?.map(({ assignment = lab }) => assignment) ?? [lab];
-  const [first] = labs;
-  const id = first?.id ?? 'raft';
-  const [work = id] = namesOf(id);
-  const rows = labs.map(({ id, title, entry }) => {
-    const commands = namesOf(id).map((name) => `\`npx lockstep test ${name}\``);
-    return `| [${title}](labs/${id}/README.md) | \`work/${id}/${entry}\` | ${commands.join(', ')} |`;
-  });
-  return `# Distributed systems: the labs
-
-You need Node 26 or later. First, run this in this folder:
-
-\`\`\`sh
-npm install
-\`\`\`
-
-| handout | you write | you run |
-|---|---|---|
-${rows.join('\n')}
-
-\`npx lockstep test ${id} --part A --watch\` reruns a part every time you save. When a test fails, it shows
-what broke, when and on which server, and prints a command that replays the exact run.
-
-To [run the same tests in your editor](docs/vitest.md), install vitest with \`npm install --no-save vitest\`. You can
-then also run \`npx vitest\` in \`work/${id}\`. A plain \`npm install\` removes vitest,
-so install it again after an update.
-
-\`npx lockstep site\` opens the labs in a browser, with each system's five-minute lesson and its playground.
-
-On GitHub, each push tests every lab, and cancels the run of the push before it. In a private repository, that uses the
-owner's Actions minutes: about one for a lab that you haven't begun, and two to five for a finished one. To skip
-the run, put \`[skip ci]\` in your commit message.
-
-\`npx lockstep submit ${work}\` checks that the grader will accept your work, and writes the file to hand in.
-Remember to commit your work: \`git add work && git commit\`.
-`;
 }
 
 /** Returns a GitHub workflow that tests every push. */

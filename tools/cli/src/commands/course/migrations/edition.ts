@@ -37,6 +37,8 @@ function originalsOf(course: string, files: Texts, all: readonly LabInfo[]): Tex
     ({ id }) => has(`labs/${id}/README.md`) || (files.has(`labs/${id}/README.md`) && has(`work/${id}`)),
   );
   const texts = projectTexts(labs);
+  // Their README was only in English.
+  texts.delete('README.zh-CN.md');
   // An edition has the code of the release that wrote the course. The very first wrote no such workflow.
   if (!files.values().some((text) => text.includes(SITE_WORKFLOW_PATH))) texts.delete(SITE_WORKFLOW_PATH);
   // A lab belongs to the course if its handout has an original.
