@@ -38,6 +38,15 @@ describe('tests in a work folder', () => {
     expect(out).toContain('Added to .: tests/first.lockstep.ts');
   });
 
+  test('show a Chinese title in the table, below the id that lacks it', async () => {
+    const mine = `import { test } from '@lockstep/lab-kv/test';
+      test('写入一个值', async (cluster) => { await cluster.clerk().put('x', '2'); });
+      test('a put', async (cluster) => { await cluster.clerk().put('x', '2'); });`;
+    const cwd = await storeWith({ 'mine.lockstep.ts': mine });
+    const { out } = await lockstep([...TEST, '--part', 'T'], { cwd });
+    expect(out).toMatch(/✓ kv\/T\/\w+ .*\n {6}写入一个值\n {2}✓ kv\/T\/a-put .*\n\n/);
+  });
+
   test('print with --logs, and printing changes no run', async () => {
     const mine = (print: string): string => `import { test } from '@lockstep/lab-kv/test';
       const { log } = console;

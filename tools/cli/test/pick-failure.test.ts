@@ -360,6 +360,11 @@ describe('the table', () => {
       'missing behavior: No disk.',
     ]);
     expect(rowsOf(results, false)).toContain('✗ raft/B/four 0 of 1 0 of 1 missing behavior: No disk.');
+
+    const own = { ...LAB, parts: [{ id: 'T', title: '', tests: PARTS.B }] };
+    const ownResults = results.map((result) => ({ ...result, part: 'T' }));
+    showSuite(io, own, ownResults, [], { isNamed: false });
+    expect(said.join()).toContain('✗ raft/B/four');
   });
 
   test('names a situation that no run of a passing test reached, even if passes are folded', () => {

@@ -106,10 +106,15 @@ function withoutComments(source: string): string {
   return source.replace(/\/\*[^]*?\*\/|\/\/.*/g, '');
 }
 
+/** Reports whether a title has letters that a test's id can't have, such as Chinese ones. */
+export function hasForeignLetters(title: string): boolean {
+  return /(?![a-z])\p{L}/iu.test(title);
+}
+
 /** The name is part of file names, so it's short and in ASCII. A checksum stands for whatever that leaves out. */
 function nameOf(title: string): string {
   const words = (title.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-');
-  if (words.length <= MAX_NAME && !/(?![a-z])\p{L}/iu.test(title)) return words;
+  if (words.length <= MAX_NAME && !hasForeignLetters(title)) return words;
   let sum = 0;
   for (const character of title) sum = (sum * 31 + (character.codePointAt(0) ?? 0)) % 60_000_011;
   return `${words.slice(0, MAX_NAME)}-${sum.toString(36)}`.replace(/^-|-(?=-)/g, '');

@@ -1,6 +1,13 @@
 /** The types and functions that define labs, tests and runs. */
 export { avoidableSituations, defineLab, definePart, defineTest, type TestDefinition } from './define.ts';
-export { declaresTests, isOwnTest, OWN_PART, takeDeclaredParts, testsOf } from './declared.ts';
+export {
+  declaresTests,
+  hasForeignLetters,
+  isOwnTest,
+  OWN_PART,
+  takeDeclaredParts,
+  testsOf,
+} from './declared.ts';
 export type { DeclareTest, TestOptions } from './declared.ts';
 export { expect, type Checks } from './expect.ts';
 export type {

@@ -1,5 +1,6 @@
-import { roundPoints } from '@lockstep/runs';
+import { roundPoints, testsOf } from '@lockstep/runs';
 import type { CourseTest, LabInfo, Row } from '@lockstep/test-harness/runner';
+import { hasForeignLetters, OWN_PART } from '@lockstep/test-harness/suite';
 import {
   displayWidth,
   headline,
@@ -91,7 +92,12 @@ export function showSuite(
   io.out(table.splice(0, 1).join());
   for (const [i, line] of lines.entries())
     io.out(
-      [...table.splice(0, heights[i]), ...new Set(namesAfter(line)), ...whyAllPoints(io, line)].join('\n'),
+      [
+        ...table.splice(0, heights[i]),
+        ...titleAfter(io, lab, line),
+        ...new Set(namesAfter(line)),
+        ...whyAllPoints(io, line),
+      ].join('\n'),
     );
   const remarks = [
     ...(hasRoom ? [] : unwritten),
@@ -133,7 +139,9 @@ function linesOf(
   const head = io.colors.bold(localize(io, partTitle(part)));
   const failed = tests.filter(({ status }) => status === 'fail');
   // Some tests of a part pass without its work, and a few fail in ways that don't show what is missing.
-  if (!isNamed && 2 * failed.filter((test) => unbegunOf(test) !== undefined).length > tests.length) {
+  const isUnbegun = 2 * failed.filter((test) => unbegunOf(test) !== undefined).length > tests.length;
+  // A student's own tests can be about any part.
+  if (isUnbegun && !isNamed && part.id !== OWN_PART) {
     const result = `${mark(io, 'fail')} ${localize(io, 'missing behavior')}`;
     return [{ cells: [head, '', pointsOf(io, tests)], result }];
   }
@@ -175,6 +183,13 @@ function linesOf(
     })),
     ...sums,
   ];
+}
+
+/** An id is in ASCII, so a title in another script gets a line below it. */
+function titleAfter(io: Io, lab: LabInfo, { test }: Line): string[] {
+  const title = testsOf(lab).find(({ id }) => id === test?.id)?.title ?? '';
+  if (!hasForeignLetters(title)) return [];
+  return wrap(visibleText(title), io.columns - BELOW.length).map((line) => BELOW + line);
 }
 
 /** Names a situation that no run of a passing test reached. Such a pass says little about the code. */
