@@ -100,6 +100,12 @@ describe('a newer test', () => {
     );
   });
 
+  test("isn't named, and neither are changed points, if the class isn't graded on that test", async () => {
+    const edited = { ...catalogue, version: lockstepVersion() };
+    const { notes } = await plan(CHANGED, edited, { tests: [ONE] });
+    expect(inEnglish(notes)).toEqual([expect.stringContaining(`former points of these tests: ${ONE}.`)]);
+  });
+
   test("is told from a hidden test, which counts and isn't recorded", async () => {
     const { terms, plans } = await plan(TOY, RULES, {}, makeLab([...testsOf(TOY), makeTest(HIDDEN, 2)]));
     expect(pointsIn(plans[0]?.lab.parts)).toEqual({ ...catalogue.tests, [HIDDEN]: 2 });

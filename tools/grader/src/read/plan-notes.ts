@@ -101,7 +101,8 @@ async function noteOnEditedPoints(
   const { version, tests = {} } = catalogue;
   if (version !== lockstepVersion() || lab.course !== undefined) return [];
   const today = labs.flatMap((one) => (one.id === lab.id ? testsOf(one) : []));
-  const changed = today.flatMap(({ id, points }) => ((tests[id] ?? points) === points ? [] : id));
+  const graded = today.filter(({ id }) => testsOf(lab).some((test) => test.id === id));
+  const changed = graded.flatMap(({ id, points }) => ((tests[id] ?? points) === points ? [] : id));
   const edited = await applicableTests(changed, lab, work);
   if (edited.length === 0) return [];
   return [
