@@ -43,6 +43,18 @@ test("points aren't called unchanged if nobody has any, or if they are another l
   expect(said).not.toContain('No points changed.');
 });
 
+test('a regrade lists each newly held student once, with the cause', async () => {
+  const names = ['ann', 'bob', 'cyd', 'dan'];
+  const { results } = await new ToyClass(...names).grade();
+  const held = results.submissions.map((row) => ({ ...row, status: 'not-graded' as const, points: 0 }));
+  const { io, said } = quietIo();
+  showChanges(io, results, { ...results, submissions: held });
+  const rows = said.filter((line) => names.some((name) => line.startsWith(name)));
+  expect(rows.map((row) => row.replace(/ +/g, ' '))).toEqual(
+    names.map((name) => `${name} 15 → held now held`),
+  );
+});
+
 test('an export names the students that it has no result for, and refuses an unfinished grading', async () => {
   const toy = new ToyClass('ann');
   await toy.grade();

@@ -34,7 +34,7 @@ export function showChanges(io: Io, before: Results, after: Results): void {
     if (old === own && ungraded.length < after.submissions.length) io.out(localize(io, 'No points changed.'));
     return;
   }
-  const { common, single } = groupChanges(changes);
+  const { common, single } = groupChanges(changes.filter((change) => !needsOwnRow(change)));
   const shared = common.map(({ cause, names, difference = 0 }) => [
     `${visibleText(names.slice(0, SHOWN).join(', '))}${localize(io, msg` and ${names.length - SHOWN} more`)}`,
     difference === 0 ? '' : `${difference > 0 ? '+' : ''}${formatPoints(difference)}`,
@@ -45,13 +45,7 @@ export function showChanges(io: Io, before: Results, after: Results): void {
       wasHeld ? localize(io, 'held') : pointsOrDash(then),
       isHeld ? localize(io, 'held') : pointsOrDash(now),
     ].join(' → ');
-  // The lists of gains and losses leave these students out, so each needs a row.
-  const unlisted = changes.filter(
-    ({ name, before: then, after: now, wasHeld, isHeld }) =>
-      (((wasHeld ?? isHeld) === true && then !== now) || then === undefined || now === undefined) &&
-      !single.some((one) => one.name === name),
-  );
-  const rows = [...single, ...unlisted.map((one) => ({ ...one, causes: [] }))].flatMap((change) =>
+  const rows = [...single, ...changes.filter(needsOwnRow)].flatMap((change) =>
     (change.causes.length === 0 ? [''] : change.causes).map((cause, i) => [
       i === 0 ? visibleText(change.name) : '',
       i === 0 ? describe(change) : '',
@@ -81,6 +75,12 @@ export function showChanges(io: Io, before: Results, after: Results): void {
       msg`${pluralize(changes.length, 'result')} of ${after.submissions.length + rowless.length} changed`,
     ),
   );
+}
+
+/** The lists of gains and losses leave these students out, so only a row can show their points. */
+function needsOwnRow({ before, after, wasHeld, isHeld }: PointsChange): boolean {
+  if (before === undefined || after === undefined) return true;
+  return (wasHeld ?? isHeld) === true && before !== after;
 }
 
 function labIdsOf({ labs }: Results): string {
