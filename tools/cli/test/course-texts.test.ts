@@ -168,7 +168,7 @@ describe("a course's README", () => {
     }
   });
 
-  test("links to the English handout of a lab that has no other", () => {
+  test('links to the English handout of a lab that has no other', () => {
     const lab = { ...findLab(all, 'raft'), folder: makeFolder({ 'README.md': '' }) };
     expect(projectTexts([lab]).get('README.zh-CN.md')).toContain('(labs/raft/README.md)');
   });

@@ -213,6 +213,13 @@ describe('test never reports what it has not run', () => {
   });
 });
 
+test('submit says when it creates a folder for the archive, because its name may be a typo', async () => {
+  const cwd = makeFolder({ 'mine/raft.ts': idleRaft() });
+  const args = ['submit', 'raft', 'mine', '--out', 'hnadin/raft.zip'];
+  expect((await lockstep(args, { cwd })).out).toContain('Created the folder hnadin.');
+  expect((await lockstep(args, { cwd })).out).not.toContain('Created');
+});
+
 test("a replay that misses its test's situation isn't a pass", () => {
   const { io, said } = quietIo();
   const { id = '', situations = {} } =

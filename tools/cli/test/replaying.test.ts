@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { replay } from '../src/commands/replay/replay.ts';
+import { describeShrunk } from '../src/commands/replay/shrink.ts';
 import { interruptible } from '../src/terminal/interrupt.ts';
 import { rowColumns } from '../src/terminal/io.ts';
 import { showWindow } from '../src/failures/listing.ts';
@@ -129,6 +130,14 @@ describe('the rows of a listing', () => {
     expect(rowColumns({ columns: 300 })).toBe(160);
     expect(rowColumns({ columns: 300, hasAskedForColumns: true })).toBe(240);
   });
+});
+
+test('a run is called shrunk only if one of the printed numbers has changed', () => {
+  const size = { rows: 22, events: 40, faults: 1, simulatedMs: 1200, nodes: 2 };
+  expect(String(describeShrunk(size, { ...size, simulatedMs: 1199 }, 9))).toMatch(
+    /^Found nothing smaller in 9 runs/,
+  );
+  expect(String(describeShrunk(size, { ...size, rows: 21 }, 9))).toMatch(/^Shrunk: 22 rows.*21 rows/);
 });
 
 describe('shrinking that is interrupted', () => {

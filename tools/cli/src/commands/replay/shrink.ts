@@ -12,6 +12,7 @@ import {
 import { makeFailure, visibleText, type Failure } from '@lockstep/test-harness/trace';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { isShrinkable, showFailure } from '../../failures/failure-view.ts';
 import { contextOf, runAgain } from '../../failures/run-again.ts';
 import { EXIT, UsageError } from '../../terminal/exit.ts';
@@ -112,9 +113,7 @@ async function writeAndShow(
     next: isUnfinished ? 'shrink' : 'replay',
     ...(isReadable ? { rows: ROWS, recorded: row } : {}),
   });
-  io.out(
-    `  ${localize(io, 'Shrunk: ')}${localize(io, describeShrunk(readingSizeOf(whole), now, shrunk.runs))}`,
-  );
+  io.out(`  ${localize(io, describeShrunk(readingSizeOf(whole), now, shrunk.runs))}`);
   if (!isReadable) io.out(`  ${localize(io, UNREADABLE)}`);
 }
 
@@ -140,8 +139,18 @@ function progressPrinter(io: Pick<Io, 'err' | 'translate'>): (progress: ShrinkPr
 }
 
 /** Describes the sizes before and after shrinking. */
-function describeShrunk(before: ReadingSize, after: ReadingSize, runs: number): Text {
-  return msg`${describeReading(before)} before; ${describeReading(after)} now (${runs} runs).`;
+export function describeShrunk(before: ReadingSize, after: ReadingSize, runs: number): Text {
+  if (isDeepStrictEqual(asShown(before), asShown(after)))
+    return msg`Found nothing smaller in ${runs} runs. The run has ${describeReading(after)}.`;
+  return msg`Shrunk: ${describeReading(before)} before; ${describeReading(after)} now (${runs} runs).`;
+}
+
+function asShown(size: ReadingSize): object {
+  return { ...size, simulatedMs: formatSeconds(size.simulatedMs) };
+}
+
+function formatSeconds(ms: number): string {
+  return (ms / 1000).toFixed(2);
 }
 
 function describeReading(size: ReadingSize): Text {
@@ -153,5 +162,5 @@ function describeProgress({ runs, step, before, now }: ShrinkProgress): Text {
 }
 
 function describeSize({ events, faults, simulatedMs }: RunSize): Text {
-  return msg`${events} events, ${faults} faults, ${(simulatedMs / 1000).toFixed(2)} s`;
+  return msg`${events} events, ${faults} faults, ${formatSeconds(simulatedMs)} s`;
 }

@@ -9,7 +9,7 @@ import { visibleLines, visibleText } from '@lockstep/test-harness/text';
 import { wrap } from '@lockstep/test-harness/trace';
 import { existsSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join, posix, resolve } from 'node:path';
+import { basename, dirname, join, posix, resolve } from 'node:path';
 import { chooseCode } from '../../code/choose-code.ts';
 import { failuresOfCode, knownFailures } from '../../code/known-failures.ts';
 import { layersToHandIn, loadLayers } from '../../code/layers.ts';
@@ -76,7 +76,9 @@ export async function submit(
       (await packTypeScript([[lab, path], ...layersToHandIn(labs, lab, { ...options, impl: path })]));
     const archive = archiveOf(packed.files, packed.others);
     await checkArchive(basename(target), archive);
+    const isNewFolder = !existsSync(dirname(target));
     writeOutput(target, archive);
+    if (isNewFolder) io.out(localize(io, msg`Created the folder ${shortPath(dirname(target))}.`));
     const code = existsSync(join(path, lab.entry)) ? path : target;
     const layers = (options.with ?? []).map((choice) => ` --with ${shellWord(choice)}`);
     const command = (impl: string): string =>
