@@ -101,7 +101,9 @@ async function labOfTarget(
 
 function atLeastOne<T>([first, ...others]: readonly T[]): [T, ...T[]] {
   if (first !== undefined) return [first, ...others];
-  throw new UsageError('Name a lab, such as raft, or pass --impl to test all labs in a folder.');
+  throw new UsageError(
+    'Name a lab, such as raft. To test all labs in a folder or a Go repository, go there or pass --impl.',
+  );
 }
 
 function defaultFor(lab: LabInfo, code: Defaults['code']): string | undefined {
