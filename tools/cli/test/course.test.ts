@@ -32,6 +32,7 @@ describe('the package for the students of a course', () => {
     'labs/raft/bugs/votes-twice.json',
     'labs/raft/mutants.json',
     'labs/raft/steps/1.diff',
+    'labs/raft/steps/mistakes.zh-CN.json',
     'labs/raft/steps/past-solutions.json.br',
     'labs/paxos/lab.ts',
     'CHANGELOG.md',

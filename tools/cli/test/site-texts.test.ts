@@ -29,6 +29,16 @@ test("a course's site has no titles of mistakes, in any language", () => {
   expect(servedTitles({ ...raft, folder, reference: join(folder, 'none') })).toEqual([]);
 });
 
+test("only a site with our solutions has the mistakes' explanations in Chinese", () => {
+  const textsOf = (hasSolutions: boolean): LabContent['mistakeTexts'] =>
+    (textsIn('zh-CN', [raft], NO_RUNS, new Map(), [], hasSolutions).get('raft.json') as LabContent)
+      .mistakeTexts;
+
+  const texts = textsOf(true);
+  for (const { why } of readMistakes(raft.folder)) expect(texts?.[why], why).toMatch(/\p{Script=Han}/u);
+  expect(textsOf(false)).toEqual({});
+});
+
 test("a stop has the same code in each language, with comments in the reader's", () => {
   const codeIn = (language: Language): string => {
     const stop = textsIn(language, [raft], NO_RUNS).get(`${stopId('raft')}.json`) as LabContent;

@@ -109,14 +109,16 @@ test('a loop that fills the heap is reported with its line', { tags: 'full' }, a
   expect(await work.run('--step 0.2')).toMatch(/ran out of memory.* > \d+ │ while/);
 });
 
-test("a step's mistakes are listed without code, and with Chinese titles", async () => {
+test("a step's mistakes are listed without code, and in the reader's language", async () => {
   const list = async (...more: string[]) =>
     (await lockstep(['mistakes', 'raft', '--step', '1', ...more], { cwd: makeFolder() })).out;
   expect(await list()).toMatch(
     /may be a different one[^]*leaves the old one running[^]*solution raft --step 1/,
   );
   expect(await list()).not.toContain('this.');
-  expect(await list('--lang', 'zh-CN')).not.toContain('leaves the old one running');
+  const chinese = await list('--lang', 'zh-CN');
+  expect(chinese).toContain('重置定时器时没有取消旧的\n  心跳一直都能收到，跟随者却发起了选举。');
+  expect(chinese).not.toMatch(/\b(the|a)\b/);
 });
 
 test.each(['mistakes', 'solution'])("`%s` takes the lab from the solution's folder", async (command) => {
@@ -127,11 +129,14 @@ test.each(['mistakes', 'solution'])("`%s` takes the lab from the solution's fold
 });
 
 test("a course's mistakes have only titles, and leave no gap for a reason", async () => {
-  const titles = ['First', 'Second'].map((title) => ({ title, why: '', step: '2.2', test: '' }));
+  const titles = [
+    { title: 'First', why: '', step: '2.2', test: '' },
+    { title: 'Second', why: '', step: '2.2', test: 'kv/A/lost-reply' },
+  ];
   const read = vi.spyOn(mistakes, 'readMistakes').mockReturnValue(titles);
   onTestFinished(() => read.mockRestore());
   const { out } = await lockstep(['mistakes', 'kv', '--step', '2.2'], { cwd: makeFolder() });
-  expect(out).toContain('First\n\nSecond');
+  expect(out).toContain('First\n\nSecond\n  Caught by the test kv/A/lost-reply.\n');
 });
 
 test('the first evening ends with what was learned and where to go next', async () => {

@@ -237,8 +237,8 @@ export interface HandoutPage extends Document {
 
 /** The content of a lab's page, in one language. */
 export interface LabContent {
-  /** The translated titles of the steps' mistakes, keyed by the English. */
-  readonly mistakeTitles?: Readonly<Record<string, string>>;
+  /** The translated titles and explanations of the steps' mistakes, keyed by the English. */
+  readonly mistakeTexts?: Readonly<Record<string, string>>;
   /** The pages in the handout's order. Those after the last step are for reference. */
   readonly pages: readonly HandoutPage[];
   readonly parts: readonly Part[];

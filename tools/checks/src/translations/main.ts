@@ -5,12 +5,14 @@
  */
 import { CHINESE } from '@lockstep/cli/language/zh-cn';
 import { writeWhole } from '@lockstep/files';
+import { discoverLabs } from '@lockstep/test-harness/runner';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { checkText, documentsIn } from '../documents.ts';
 import { filesIn, ROOT } from '../files.ts';
 import { checkDictionaries, type Dictionary } from './dictionaries.ts';
+import { checkMistakeExplanations } from './mistakes.ts';
 import { checkTranslations, originalOf } from './pages.ts';
 import { checkShortCourseComments } from './short-course-comments.ts';
 import { checkTables, englishTables, sentencesOf } from './tables.ts';
@@ -70,6 +72,7 @@ if (values.accept === true) {
     ...checkTables(tables, CHINESE.tables),
     ...(await checkTexts()),
     ...checkShortCourseComments(ROOT),
+    ...(await discoverLabs()).flatMap(checkMistakeExplanations),
     ...[...pages.flatMap((path) => checkText(ROOT, path)), ...checkTranslations(ROOT, pages)].map(
       (problem) => `outdated   ${problem}`,
     ),

@@ -1,6 +1,6 @@
 import { withComments } from '@lockstep/cli/labs/comments';
 import { readSolution } from '@lockstep/cli/labs/stored';
-import { readWorkedComments } from '@lockstep/cli/labs/worked-comments';
+import { readWithheldTranslations } from '@lockstep/cli/labs/withheld-translations';
 import { CHINESE } from '@lockstep/cli/language/zh-cn';
 import { workedSteps } from '@lockstep/handouts/worked-solution';
 import { readStops } from '@lockstep/site';
@@ -13,7 +13,7 @@ export function checkShortCourseComments(root: string): string[] {
     const { before = {} } = workedSteps(readSolution(folder)).find(({ id }) => id === step) ?? {};
     const comments = new Set<string>();
     for (const source of Object.values(before)) withComments(source, (text) => (comments.add(text), text));
-    const translated = readWorkedComments(folder, 'zh-CN');
+    const translated = readWithheldTranslations(folder, 'comments', 'zh-CN');
     const missing = [...comments].filter((text) => !translated.has(text) && !CHINESE.texts.has(text));
     const leftOver = [...translated.keys()].filter((text) => !comments.has(text));
     const place = `labs/${lab}/steps/comments.zh-CN.json`;

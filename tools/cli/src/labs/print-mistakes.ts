@@ -6,6 +6,7 @@ import { fitted } from '../terminal/fitted.ts';
 import { localize, type Io } from '../terminal/io.ts';
 import { offerSolution } from './choose-step.ts';
 import { readMistakes } from './mistakes.ts';
+import { readWithheldTranslations } from './withheld-translations.ts';
 
 /** Prints the common mistakes in the steps with this number, without their code. */
 export function printMistakes(io: Io, lab: LabInfo, id: string, pieces: readonly Step[]): void {
@@ -16,10 +17,14 @@ export function printMistakes(io: Io, lab: LabInfo, id: string, pieces: readonly
       ? localize(io, msg`We have no list of mistakes for step ${id}.`)
       : localize(io, msg`These mistakes fail step ${id}. Yours may be a different one.`);
   io.out(fitted(io, heading));
+  const explanations = readWithheldTranslations(lab.folder, 'mistakes', io.page?.tag);
+  const printIndented = (text: string): void => {
+    for (const line of wrap(text, io.columns - 2)) io.out(`  ${line}`);
+  };
   for (const { title, why, test } of mistakes) {
     io.out(`\n${io.colors.bold(wrap(localize(io, title), io.columns).join('\n'))}`);
-    const text = `${why} ${test && `(${test})`}`.trim();
-    if (text) for (const line of wrap(text, io.columns - 2)) io.out(`  ${line}`);
+    if (why !== '') printIndented(explanations.get(why) ?? why);
+    if (test !== '') printIndented(localize(io, msg`Caught by the test ${test}.`));
   }
   io.out('');
   offerSolution(io, lab, id);

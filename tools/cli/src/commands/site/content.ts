@@ -26,6 +26,7 @@ import { starterFiles } from '../../labs/starter.ts';
 import { readSolution, storedSteps } from '../../labs/stored.ts';
 import type { Localizer } from '../../terminal/io.ts';
 import { solutionTypes, submissionCompilerOptions } from '../../labs/submission-types.ts';
+import { readWithheldTranslations } from '../../labs/withheld-translations.ts';
 import { contractFiles } from '../../labs/work-settings.ts';
 import { translatedWork } from '../../labs/worked-comments.ts';
 import type { Language } from '../../language/language.ts';
@@ -70,13 +71,11 @@ export function textsIn(
     const [path, original] = [findHandout(lab, language), findHandout(lab)];
     const worked = hasSolutions ? workedOf(lab) : [];
     const handout = { title: translate(lab.title), path, original, parts, starter, worked };
-    const mistakes = hasSolutions ? explainedMistakes(lab.folder) : [];
-    const titles = language === 'en' ? [] : mistakes.map(({ title }) => [title, translate(title)]);
     return {
       ...renderHandout(handout, settingOf(lab.id)),
       parts,
       starter,
-      mistakeTitles: Object.fromEntries(titles),
+      mistakeTexts: hasSolutions ? mistakeTextsOf(lab, language) : {},
       course: lab.course,
       solved: hasSolutions ? storedSteps(lab.folder) : [],
     };
@@ -115,6 +114,13 @@ function editorTypes(io: Localizer): Types {
     options: submissionCompilerOptions(`/${API_FOLDER}`),
     files: Object.fromEntries(files.map(([path, text]) => [`${API_FOLDER}/${path}`, text])),
   };
+}
+
+function mistakeTextsOf({ folder }: LabInfo, language: Language): Record<string, string> {
+  if (language === 'en') return {};
+  const io = localizerFor(language);
+  const titles = explainedMistakes(folder).map(({ title }) => [title, localize(io, title)] as const);
+  return Object.fromEntries([...titles, ...readWithheldTranslations(folder, 'mistakes', language)]);
 }
 
 function workedOf({ folder }: LabInfo): ReturnType<typeof workedSteps> {

@@ -93,19 +93,23 @@ function useMistakes(): readonly Mistake[] {
 }
 
 function Mistakes({ mistakes }: { readonly mistakes: readonly Mistake[] }): VNode {
-  const { mistakeTitles = {} } = useLabPage().content;
+  const { mistakeTexts = {} } = useLabPage().content;
   return (
     <ul class="mistakes">
       <li class="soft">{say('Your mistake may be a different one.')}</li>
       {mistakes.map(({ title, why, test }) => (
         <li>
-          <b>{mistakeTitles[title] ?? title}</b>
-          <p lang="en">{why.split('`').map((piece, i) => (i % 2 === 0 ? piece : <code>{piece}</code>))}</p>
+          <b>{mistakeTexts[title] ?? title}</b>
+          <p lang={why in mistakeTexts ? undefined : 'en'}>{withCode(mistakeTexts[why] ?? why)}</p>
           <code class="soft">{test}</code>
         </li>
       ))}
     </ul>
   );
+}
+
+function withCode(text: string): (string | VNode)[] {
+  return text.split('`').map((piece, i) => (i % 2 === 0 ? piece : <code>{piece}</code>));
 }
 
 function AllMistakes(): VNode {

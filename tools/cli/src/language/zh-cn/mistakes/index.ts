@@ -8,7 +8,10 @@ import reshard from './reshard.json';
 import shardkv from './shardkv.json';
 import zab from './zab.json';
 
-/** The titles of the steps' mistakes, keyed by their English text. */
+/**
+ * The titles of the steps' mistakes, keyed by their English text. A course must not get the explanations, so they're
+ * in each lab's `steps/mistakes.zh-CN.json`.
+ */
 export const MISTAKES: Readonly<Record<string, string>> = {
   ...dynamo,
   ...kv,
