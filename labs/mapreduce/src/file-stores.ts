@@ -358,15 +358,15 @@ function areEqual(a: Uint8Array, b: Uint8Array): boolean {
 
 function asPath(path: unknown, operation: string): string {
   if (typeof path === 'string') return path;
-  throw new TypeError(`${operation}() wants a path, which is text, not ${kindOf(path)}`);
+  throw new TypeError(`${operation}() wants a path, which is text, not ${String(kindOf(path))}`);
 }
 
 function asCount(count: unknown, what: string): number {
   if (typeof count === 'number' && Number.isSafeInteger(count) && count >= 0) return count;
-  throw new TypeError(`read() wants ${what}, which is a whole number from 0, not ${kindOf(count)}`);
+  throw new TypeError(`read() wants ${what}, which is a whole number from 0, not ${String(kindOf(count))}`);
 }
 
 function asBytes(bytes: unknown): Uint8Array {
   if (bytes instanceof Uint8Array) return bytes;
-  throw new TypeError(`append() wants bytes, which are a Uint8Array, not ${kindOf(bytes)}`);
+  throw new TypeError(`append() wants bytes, which are a Uint8Array, not ${String(kindOf(bytes))}`);
 }

@@ -1,5 +1,5 @@
 import { PartCount } from './part-count.ts';
-import { describeKind, isBytes, isPlainPrototype, MAX_VALUE_DEPTH, NotPlainData, TAG } from './value.ts';
+import { isBytes, isPlainPrototype, MAX_VALUE_DEPTH, NotPlainData, TAG, wrongType } from './value.ts';
 import type { Value } from './value.ts';
 
 /** Returns the size in bytes of a non-negative safe integer, encoded as a base-128 varint. */
@@ -56,7 +56,7 @@ export function encode(value: unknown, what = 'value'): Uint8Array {
   // Clear `idle` while we use the writer, because a getter on the value may call `encode` again.
   const out = idle ?? new Writer();
   idle = undefined;
-  write(out, value, what, 0, new PartCount(value, what));
+  write(out, value, '', 0, new PartCount(value, what));
   const bytes = out.finish();
   if (bytes.length <= MAX_IDLE_BYTES) idle = out;
   return bytes;
@@ -79,7 +79,9 @@ function isPair(text: string, i: number): boolean {
 
 function write(out: Writer, value: unknown, path: string, depth: number, parts: PartCount): void {
   if (depth > MAX_VALUE_DEPTH) {
-    throw new NotPlainData(`${path} is nested deeper than ${MAX_VALUE_DEPTH} levels, or cyclic`);
+    const { what } = parts;
+    const message = `${what}${path} is nested deeper than ${MAX_VALUE_DEPTH} levels, or cyclic`;
+    throw new NotPlainData(message, { flaw: { kind: 'too deep', what, path, limit: MAX_VALUE_DEPTH } });
   }
   switch (typeof value) {
     case 'undefined':
@@ -98,7 +100,7 @@ function write(out: Writer, value: unknown, path: string, depth: number, parts: 
     case 'object':
       return writeObject(out, value, path, depth, parts);
     default:
-      throw new NotPlainData(`${path} is ${describeKind(value)}; only plain data can be sent or stored`);
+      throw wrongType(value, parts.what, path);
   }
 }
 
@@ -128,7 +130,7 @@ function writeObject(out: Writer, value: object | null, path: string, depth: num
     return out.bytes(value);
   }
   if (!isPlainPrototype(Object.getPrototypeOf(value))) {
-    throw new NotPlainData(`${path} is ${describeKind(value)}; only plain data can be sent or stored`);
+    throw wrongType(value, parts.what, path);
   }
   const record = value as Record<string, unknown>;
   const keys = Object.keys(record);

@@ -21,7 +21,7 @@ export function copyOf(value: unknown, what = 'value'): Value {
   } catch (error) {
     if (error !== REFUSED) throw error;
     encode(value, what);
-    throw new NotPlainData(`${what} changes while it is read`);
+    throw new NotPlainData(`${what} changes while it is read`, { flaw: { kind: 'changing', what } });
   }
 }
 

@@ -15,15 +15,15 @@ export const SHARING_LIMITS = {
 
 /** Counts the parts that a walk through one value visits, and stops the walk at the {@link SHARING_LIMITS}. */
 export class PartCount {
+  readonly what: string;
   readonly #value: unknown;
-  readonly #what: string;
   #visited = 0;
   #allowed: number = SHARING_LIMITS.parts;
 
   /** @param what the name to use for the value in an error message. */
   constructor(value: unknown, what: string) {
     this.#value = value;
-    this.#what = what;
+    this.what = what;
   }
 
   /** Counts an array's items. Throws {@link NotPlainData} past the limits. */
@@ -49,8 +49,9 @@ export class PartCount {
     this.#allowed = growth * countOnce(this.#value, (2 * this.#visited) / growth);
     if (this.#visited <= this.#allowed) return;
     throw new NotPlainData(
-      `${this.#what} has so many shared parts or array holes that its copy would be over ${growth} times as large, ` +
+      `${this.what} has so many shared parts or array holes that its copy would be over ${growth} times as large, ` +
         `with over ${parts} fields and items`,
+      { flaw: { kind: 'too shared', what: this.what, limit: parts, growth } },
     );
   }
 }

@@ -45,9 +45,39 @@ export const TAG = {
   bigint: 10,
 } as const;
 
+/** Why a value isn't plain data. A report uses these fields to say it in the reader's language. */
+export interface Flaw {
+  readonly kind:
+    | 'function'
+    | 'symbol'
+    | 'object'
+    | 'iterator'
+    | 'instance'
+    | 'unnamed instance'
+    | 'too deep'
+    | 'too large'
+    | 'too shared'
+    | 'changing';
+  /** The name of the whole value, such as `the argument`. */
+  readonly what: string;
+  /** The path from the whole value to the flawed part, such as `.entries[3].command`. */
+  readonly path?: string;
+  readonly className?: string;
+  /** The limit that the value exceeds, and for `too shared` the permitted growth. */
+  readonly limit?: number;
+  readonly growth?: number;
+}
+
 /** Thrown when a value isn't plain data. The message gives the path, such as `args.entries[3].command`. */
 export class NotPlainData extends TypeError {
   override readonly name = 'NotPlainData';
+  declare readonly flaw?: Flaw;
+
+  constructor(message?: string, options?: ErrorOptions & { readonly flaw?: Flaw }) {
+    super(message, options);
+    // Like `message`, it isn't enumerable, so code that copies or prints the error doesn't get it.
+    Object.defineProperty(this, 'flaw', { value: options?.flaw });
+  }
 }
 
 /**
@@ -78,19 +108,24 @@ export function isBytes(value: object): value is Uint8Array {
   );
 }
 
-/** Describes a value that isn't plain data, for an error message. Never runs the value's getters or methods. */
-export function describeKind(value: unknown): string {
-  if (typeof value === 'function') return 'a function';
-  if (typeof value === 'symbol') return 'a symbol';
-  if (typeof value !== 'object' || value === null) return typeof value;
+/** Makes the error for a part whose type isn't plain data. Never runs the part's getters or methods. */
+export function wrongType(value: unknown, what: string, path: string): NotPlainData {
+  const refuse = (kind: Flaw['kind'], words: string, className = ''): NotPlainData => {
+    const message = `${what}${path} is ${words}; only plain data can be sent or stored`;
+    return new NotPlainData(message, { flaw: { kind, what, path, className } });
+  };
+  if (typeof value === 'function') return refuse('function', 'a function');
+  if (typeof value === 'symbol') return refuse('symbol', 'a symbol');
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (typeof prototype !== 'object' || prototype === null) return 'an object';
-  if (Object.getPrototypeOf(prototype) === Iterator.prototype) return 'an iterator (call its toArray)';
+  if (typeof prototype !== 'object' || prototype === null) return refuse('object', 'an object');
+  if (Object.getPrototypeOf(prototype) === Iterator.prototype)
+    return refuse('iterator', 'an iterator (call its toArray)');
   const property = Object.getOwnPropertyDescriptor(prototype, 'constructor');
   // After SES's `lockdown`, `constructor` is a getter, and its `originalValue` property holds the real constructor.
   const constructor: unknown = property?.value ?? ownValue(property?.get, 'originalValue');
   const name = typeof constructor === 'function' ? ownValue(constructor, 'name') : '';
-  return `an instance of ${typeof name === 'string' && name !== '' ? name : 'a class'}`;
+  if (typeof name !== 'string' || name === '') return refuse('unnamed instance', 'an instance of a class');
+  return refuse('instance', `an instance of ${name}`, name);
 }
 
 function ownValue(object: object | undefined, key: string): unknown {

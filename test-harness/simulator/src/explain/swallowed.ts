@@ -24,12 +24,12 @@ export function swallowedErrors(run: FailedRun<unknown>): Finding[] {
   if (caught.length === 0) return [];
   const index = new LineIndex(run.lines);
   // An error that was thrown again has a report of its own.
-  const reported = factsOf(run, 'threw').map(({ error }) => error);
+  const reported = factsOf(run, 'threw').map(({ error }) => String(error));
   if (violation.kind === 'crash') reported.push(String(violation.message));
 
   const swallowed = caught.filter((exception) => {
     if (exception.atMs > endMs) return false;
-    if (reported.some((text) => text.includes(exception.error))) return false;
+    if (reported.some((text) => text.includes(String(exception.error)))) return false;
     const isOnPurpose = CREATES_ERROR.test(index.textOf(throwingLine(exception, index)));
     return !isOnPurpose;
   });

@@ -94,6 +94,7 @@ const thrownSchema = z.strictObject({
   node: z.string().describe('The node on which a handler first threw.'),
   atMs: z.number().describe('The virtual time at which a handler first threw, in ms.'),
   message: z.string().describe('The handler, the error and its location in the code.'),
+  phrase: phraseSchema.exactOptional(),
 });
 
 /** Validates a failing verdict, as failure files and reports store it. */
@@ -358,7 +359,8 @@ function thrownIn(trace: readonly TraceEvent[]): Pick<Failure, 'threw'> {
   const all = trace.filter(({ kind: what }) => what === 'threw');
   const [first] = all;
   if (first?.node === undefined) return {};
-  return { threw: { times: all.length, node: first.node, atMs: first.atUs / 1000, message: first.text } };
+  const { node, atUs, text: message, phrase } = first;
+  return { threw: { times: all.length, node, atMs: atUs / 1000, message, ...(phrase && { phrase }) } };
 }
 
 /** Returns the name of a failure's file: `raft-B-backup-3.json`. */

@@ -44,11 +44,13 @@ export class Phrases {
     this.#byText.delete(text);
   }
 
-  /** Stores the phrases of these events. For a lost message it stores the reason. */
+  /** Stores the phrases of these events. For a message it stores why it was lost, and why its call failed. */
   addEvents(events: readonly TraceEvent[]): this {
     for (const event of events) {
       const { kind, message, text, phrase } = event;
-      const { loss, to = '' } = (kind === 'lost' && readMessage(event)) || {};
+      const isFailed = phrase?.values['reason'] !== undefined;
+      const { loss, to = '', body = '', reason } = ((kind === 'lost' || isFailed) && readMessage(event)) || {};
+      if (reason !== undefined) this.add(withPhrase(body, reason));
       if (loss !== undefined) this.add(describeLoss(loss, to));
       else if (kind === 'violation') this.addViolation(event);
       else if (message === undefined && phrase !== undefined) this.#byText.set(text, phrase);

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import type { Sentence } from '@lockstep/sentences';
+import type { Sentence, Text } from '@lockstep/sentences';
 import type { DiskModel } from '../faults/disk-model.ts';
 import type { Observation } from '../suite/types.ts';
 import type { NodeLocks } from './locks.ts';
@@ -148,7 +148,7 @@ export interface ThrownErrorFact extends Stamp {
   /** `handler`: a handler threw. `call`: the Host refused a call. `uncaught`: a rejection was never handled. */
   readonly where: 'handler' | 'call' | 'uncaught';
   readonly method: string;
-  readonly error: string;
+  readonly error: Text;
   /** See `Implementation.explain`. */
   readonly reason?: Sentence | undefined;
   /** Returns the frames of the code under test, one per line. This is slow. */

@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
-import type { Phrase, Sentence } from '@lockstep/sentences';
+import { withPhrase, type Phrase, type Sentence } from '@lockstep/sentences';
+import { isPhrase } from './bounded.ts';
 import { say } from './words.ts';
 
 /** The reasons why a message doesn't arrive. Each is also the id of a sentence. */
@@ -17,25 +18,29 @@ export interface Rpc {
   readonly body: string;
   /** For a reply that reports an error: its code. */
   readonly error?: string;
+  /** For a reply that reports an error: the body as data, unless it's the code's own text. */
+  readonly reason?: Phrase;
   /** For a lost message: the reason. */
   readonly loss?: Loss;
 }
 
 /** Turns a message into a sentence. {@link rpcOf} reverses this. */
-export function describeRpc({ method, isReply, body, error, loss }: Rpc): Sentence {
+export function describeRpc({ method, isReply, body, error, reason, loss }: Rpc): Sentence {
   const values = loss === undefined ? { method, body } : { method, body, loss };
+  if (error !== undefined && reason !== undefined)
+    return say('explained reply', { ...values, error, reason: withPhrase(body, reason) });
   if (error !== undefined) return say('error reply', { ...values, error });
   if (body === '') return say(isReply ? 'bare reply' : 'bare request', values);
   return say(isReply ? 'value reply' : 'request', values);
 }
 
 const REQUESTS: ReadonlySet<string> = new Set(['trace/request', 'trace/bare request']);
-const REPLIES: ReadonlySet<string> = new Set(['trace/value reply', 'trace/bare reply', 'trace/error reply']);
+const REPLIES: ReadonlySet<string> = new Set(['trace/value reply', 'trace/bare reply', 'trace/error reply', 'trace/explained reply']);
 
 /** Returns the message that a phrase describes, if it describes one. */
 export function rpcOf(phrase: Phrase | undefined): Rpc | undefined {
   if (phrase === undefined || !(REQUESTS.has(phrase.id) || REPLIES.has(phrase.id))) return undefined;
-  const { method, body, error } = phrase.values;
+  const { method, body, error, reason } = phrase.values;
   if (typeof method !== 'string' || typeof body !== 'string') return undefined;
   const loss = LOSSES.find((one) => one === phrase.values['loss']);
   return {
@@ -43,6 +48,7 @@ export function rpcOf(phrase: Phrase | undefined): Rpc | undefined {
     isReply: REPLIES.has(phrase.id),
     body,
     ...(typeof error === 'string' ? { error } : {}),
+    ...(isPhrase(reason) ? { reason } : {}),
     ...(loss === undefined ? {} : { loss }),
   };
 }

@@ -11,6 +11,10 @@ export function shownTexts(
   return [
     ...[...trace, ...why].map(({ text }) => text),
     ...trace.map((event) => readMessage(event)?.why ?? ''),
+    ...trace.flatMap((event) => {
+      const message = readMessage(event);
+      return message?.reason === undefined ? [] : message.body;
+    }),
     ...states.map(([, , , , value]) => value ?? ''),
   ];
 }

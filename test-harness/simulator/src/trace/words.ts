@@ -45,6 +45,7 @@ const ENGLISH = {
   'value reply': '{method} reply {body}',
   'bare reply': '{method} reply',
   'error reply': '{method} reply {error}: {body}',
+  'explained reply': '{method} reply {error}: {reason}',
   reply: '{method} reply{content}',
   'cut off': 'cut off',
   'is down': '{node} is down',

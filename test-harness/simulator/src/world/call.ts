@@ -1,4 +1,5 @@
 import { RpcError, type RpcErrorCode } from '@lockstep/api';
+import type { Text } from '@lockstep/sentences';
 import { cut, MAX_NAME } from '../trace/bounded.ts';
 import type { SentFact } from '../trace/record.ts';
 import { say } from '../trace/words.ts';
@@ -6,6 +7,8 @@ import type { NodeCounters } from './node-counters.ts';
 import type { Incarnation } from './incarnation.ts';
 import { NodeWork } from './node-work.ts';
 import type { SimNode } from './node.ts';
+import { withReason } from './reasons.ts';
+import { ERRORS } from './words.ts';
 import { CODE, type World } from './world.ts';
 
 function ignore(): void {}
@@ -56,13 +59,14 @@ export class Call {
     this.#resolve(value);
   }
 
-  fail(code: RpcErrorCode, message: string): void {
+  /** @param explain returns the message as a sentence, for a report. */
+  fail(code: RpcErrorCode, message: string, explain: () => Text): void {
     if (this.done) return;
     this.done = true;
     if (this.caller.alive) this.caller.world.facts?.failed(this);
     // Callers don't have to await the promise. Losing a fire-and-forget call must not crash the node.
     this.promise.then(undefined, ignore);
-    this.#reject(makeRpcError(code, message));
+    this.#reject(withReason(makeRpcError(code, message), explain));
   }
 
   get isWaiting(): boolean {
@@ -151,6 +155,10 @@ export class CallFailure extends NodeWork {
       if (fact !== undefined) world.facts?.waits.timedOut(fact);
       else world.facts?.waits.wakes();
     }
-    this.#call.fail('unavailable', `no reply to ${this.#call.name} from ${this.#call.callee.id}`);
+    // Calls are lost all the time, so this message is made without its sentence.
+    const method = this.#call.name;
+    const node = this.#call.callee.id;
+    const explain = (): Text => ERRORS.say('no reply', { method, node });
+    this.#call.fail('unavailable', `no reply to ${method} from ${node}`, explain);
   }
 }

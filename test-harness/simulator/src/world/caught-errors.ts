@@ -16,11 +16,12 @@ export function watchCaughtErrors(world: World, calls: CallStack): () => CaughtE
   catches.listener = (thrown, line) => {
     const { running, nowUs, cause: event } = world;
     const { text: error } = describeThrown(thrown, world.isProxy);
-    if (running?.alive !== true || running.muted || !PROGRAMMING_ERROR.test(error)) return;
+    if (running?.alive !== true || running.muted || !PROGRAMMING_ERROR.test(String(error))) return;
     const stack = (): string => running.implementation.describeStack(thrown);
-    if (found.has(line + error) || found.size >= MAX_ERRORS) return;
+    const key = `${line}${String(error)}`;
+    if (found.has(key) || found.size >= MAX_ERRORS) return;
     const reason = running.implementation.explain?.(thrown);
-    found.set(line + error, { node: running.node.id, atMs: nowUs / 1000, event, error, reason, line, stack });
+    found.set(key, { node: running.node.id, atMs: nowUs / 1000, event, error, reason, line, stack });
   };
   return () => {
     catches.listener = undefined;

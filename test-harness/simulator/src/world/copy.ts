@@ -67,11 +67,14 @@ export function copyPlain(value: unknown, what: string): unknown {
   } catch (error) {
     // Otherwise a loop could retry a huge value for hours within its budget.
     hostWork.steps += bytes;
-    if (bytes > MAX_COPY_BYTES) throw new NotPlainData(`${what} has more than ${MAX_COPY_BYTES} bytes`);
+    if (bytes > MAX_COPY_BYTES) {
+      const flaw = { kind: 'too large', what, limit: MAX_COPY_BYTES } as const;
+      throw new NotPlainData(`${what} has more than ${MAX_COPY_BYTES} bytes`, { flaw });
+    }
     if (error !== REFUSED) throw error;
     encode(value, what);
     // Throw a new error. Code under test could use the shared one to pass data between nodes.
-    throw new NotPlainData(`${what} changes while it is read`);
+    throw new NotPlainData(`${what} changes while it is read`, { flaw: { kind: 'changing', what } });
   } finally {
     bytes = outerBytes;
     hash = outerHash;

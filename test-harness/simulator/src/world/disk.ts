@@ -19,6 +19,8 @@ import type { SimNode, WritesAtCrash } from './node.ts';
 import { MILLION } from './network.ts';
 import { CODE, ScheduledEvent } from './world.ts';
 import type { World } from './world.ts';
+import { hostError } from './reasons.ts';
+import { ERRORS } from './words.ts';
 
 /** A stored value. */
 class Entry {
@@ -237,7 +239,7 @@ export class SimDisk {
     world.states?.set(this.#node.id, writingName(write), undefined);
     const settle = (): void => {
       if (fails)
-        write.reject(new DiskError('the disk failed to write; whether the batch was written is unknown'));
+        write.reject(hostError(DiskError, ERRORS.say('write failed', {})));
       else write.resolve();
     };
     const describe = (): Sentence =>

@@ -1,5 +1,5 @@
 import type { NodeId } from '@lockstep/api';
-import { Sentence } from '@lockstep/sentences';
+import { Sentence, type Text } from '@lockstep/sentences';
 import type { Observation } from '../suite/types.ts';
 import { OMITTED } from '../trace/record.ts';
 import type {
@@ -169,7 +169,7 @@ export class FactLog {
   }
 
   /** The Host refuses a request or a reply that isn't plain data. */
-  unsendable(node: NodeId, method: string, error: string): void {
+  unsendable(node: NodeId, method: string, error: Text): void {
     this.add(node, { kind: 'threw', where: 'call', method, error, stack: () => '' });
   }
 

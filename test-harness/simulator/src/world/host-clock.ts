@@ -14,6 +14,8 @@ import type { Incarnation } from './incarnation.ts';
 import { NodeWork } from './node-work.ts';
 import type { SimNode } from './node.ts';
 import { CODE, type World } from './world.ts';
+import { hostError } from './reasons.ts';
+import { ERRORS } from './words.ts';
 
 const TIME_PASSES = say('time passes', {});
 
@@ -33,9 +35,9 @@ export function makeClock(incarnation: Incarnation, scope: string): Clock {
     return frozenAtMs;
   };
   const after = (ms: number, run: () => void): Timer => {
-    if (typeof run !== 'function') throw new TypeError('after() wants a function to call');
+    if (typeof run !== 'function') throw hostError(TypeError, ERRORS.say('bad callback', {}));
     if (typeof ms !== 'number' || Number.isNaN(ms))
-      throw new TypeError('after() wants a number of milliseconds');
+      throw hostError(TypeError, ERRORS.say('bad delay', {}));
     incarnation.refuseWhenMuted();
     if (!incarnation.alive) return Object.freeze({ cancel: () => undefined });
     const delayMs = Math.min(Math.max(ms, 0), MAX_DELAY_MS);

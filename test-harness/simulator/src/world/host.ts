@@ -7,7 +7,8 @@
  * share one machine.
  */
 import { DEFAULT_CALL_TIMEOUT_MS, RpcError } from '@lockstep/api';
-import type { CallOptions, CancelSignal, Client, Disk, Host, Logger, Random } from '@lockstep/api';
+import type { CallOptions, CancelSignal, Client, Disk, Host, Logger, Random, RpcErrorCode } from '@lockstep/api';
+import type { Text } from '@lockstep/sentences';
 import { preview } from '../trace/preview.ts';
 import { say } from '../trace/words.ts';
 import { Call } from './call.ts';
@@ -22,7 +23,9 @@ import { hostWork, WORK_STEPS } from './host-work.ts';
 import type { Incarnation, ScopeState } from './incarnation.ts';
 import { kindOf } from './kind-of.ts';
 import { sendRequest } from './rpc.ts';
-import { describeRefusal } from './thrown.ts';
+import { hostError, withReason } from './reasons.ts';
+import { describeRefusal, withName } from './thrown.ts';
+import { ERRORS } from './words.ts';
 import { CODE } from './world.ts';
 
 /** What a simulated Host is built from. */
@@ -64,7 +67,7 @@ function makeScope(parts: Parts, scope: string): Host {
     log: makeLogger(incarnation, scope),
     serve: (service) => {
       if (typeof service !== 'object' || service === null)
-        throw new TypeError('serve() wants an object whose methods are the handlers');
+        throw hostError(TypeError, ERRORS.say('bad service', {}));
       if (incarnation.alive) state.service = service;
     },
     peer: <S extends object>(id: string) => {
@@ -80,7 +83,7 @@ function makeScope(parts: Parts, scope: string): Host {
       const given: unknown = name;
       if (typeof given !== 'string' || !SCOPE_NAME.test(given)) {
         const what = typeof given === 'string' ? JSON.stringify(given) : kindOf(given);
-        throw new TypeError(`a scope's name is letters, digits, - and _, not ${what}`);
+        throw hostError(TypeError, ERRORS.say('bad scope', { given: what }));
       }
       return makeScope(parts, scope === '' ? name : `${scope}/${name}`);
     },
@@ -148,12 +151,12 @@ function startCall(
   if (callee === undefined) return invalidArgument(describeUnknownNode(to.id));
   const timeoutMs = options?.timeoutMs ?? DEFAULT_CALL_TIMEOUT_MS;
   if (!isPositiveNumber(timeoutMs))
-    return invalidArgument(`timeoutMs must be a positive number, not ${kindOf(timeoutMs)}`);
+    return invalidArgument(ERRORS.say('bad timeout', { given: kindOf(timeoutMs) }));
   const signal = options?.signal;
   if (signal !== undefined && !isSignal(signal))
-    return invalidArgument(`signal must be that of an AbortController, not ${kindOf(signal)}`);
+    return invalidArgument(ERRORS.say('bad signal', { given: kindOf(signal) }));
   if (signal?.aborted === true)
-    return rejected(new RpcError('cancelled', 'the signal was aborted before the call'));
+    return refuseCall('cancelled', ERRORS.say('aborted', {}));
 
   // Nodes share no objects. Without a copy, the caller could still change a message that is on its way.
   let copy: unknown;
@@ -164,7 +167,7 @@ function startCall(
     // Code often treats every failed call as lost, so the reason would be invisible unless the trace has it.
     world.trace('note', node.id, say('refused', { method: to.method, why }));
     world.facts?.unsendable(node.id, to.method, why);
-    return invalidArgument(`${to.method}: ${why}`);
+    return invalidArgument(withName(to.method, why));
   }
   const { bytes, hash, hasByteArray } = lastCopy;
   hostWork.steps += bytes;
@@ -182,12 +185,16 @@ function startCall(
   return call.promise;
 }
 
-function invalidArgument(message: string): Promise<never> {
-  return rejected(new RpcError('invalid-argument', message));
+function invalidArgument(reason: Text): Promise<never> {
+  return refuseCall('invalid-argument', reason);
 }
 
-function describeUnknownNode(id: unknown): string {
-  return typeof id === 'string' ? `there is no node "${id}"` : `a node's id is text, not ${kindOf(id)}`;
+function refuseCall(code: RpcErrorCode, reason: Text): Promise<never> {
+  return rejected(withReason(new RpcError(code, String(reason)), () => reason));
+}
+
+function describeUnknownNode(id: unknown): Text {
+  return typeof id === 'string' ? ERRORS.say('no node', { id }) : ERRORS.say('bad id', { given: kindOf(id) });
 }
 
 function isPositiveNumber(given: unknown): boolean {
@@ -200,9 +207,11 @@ function isSignal(given: unknown): given is CancelSignal {
   return typeof addEventListener === 'function' && typeof removeEventListener === 'function';
 }
 
+const CANCELLED = ERRORS.say('cancelled', {});
+
 /** Cancels the call when the signal is aborted. */
 function cancelOnAbort(signal: CancelSignal, call: Call): void {
-  const cancel = (): void => call.fail('cancelled', 'the caller cancelled the call');
+  const cancel = (): void => call.fail('cancelled', String(CANCELLED), () => CANCELLED);
   const forget = (): void => signal.removeEventListener('abort', cancel);
   signal.addEventListener('abort', cancel);
   call.promise.then(forget, forget);
@@ -219,9 +228,7 @@ function makeRandom(incarnation: Incarnation): Random {
     uniform: () => draw(MAX_DOMAIN) / MAX_DOMAIN,
     integer: (lo, hi) => {
       if (!Number.isSafeInteger(lo) || !Number.isSafeInteger(hi) || hi < lo || hi - lo >= MAX_DOMAIN) {
-        throw new RangeError(
-          `integer(lo, hi) wants two integers, lo <= hi, less than 2^32 apart; not ${kindOf(lo)}, ${kindOf(hi)}`,
-        );
+        throw hostError(RangeError, ERRORS.say('bad range', { lo: kindOf(lo), hi: kindOf(hi) }));
       }
       return lo + draw(hi - lo + 1);
     },
@@ -234,7 +241,7 @@ function makeDisk(incarnation: Incarnation, scope: string): Disk {
     write: (batch) => {
       const isList = Array.isArray(batch) || batch instanceof Uint8Array;
       if (typeof batch !== 'object' || batch === null || isList)
-        throw new TypeError('write() wants an object: names to values');
+        throw hostError(TypeError, ERRORS.say('bad batch', {}));
       if (!incarnation.alive) return never();
       const promise = disk.write(incarnation, scope, batch);
       // The code needn't await a write, so its rejection must not count as unhandled.

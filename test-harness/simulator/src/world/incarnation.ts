@@ -7,6 +7,8 @@ import type { SimNode } from './node.ts';
 import { atTestLine, thrownByTest } from './test-errors.ts';
 import { describeThrown } from './thrown.ts';
 import type { CrashTime, Failure, World } from './world.ts';
+import { hostError } from './reasons.ts';
+import { ERRORS } from './words.ts';
 
 /** The service and the counters of one scope in one boot. */
 export interface ScopeState {
@@ -119,7 +121,7 @@ export class Incarnation {
 
   /** The judges call `status()` after every event. If it could set a timer or send, looking would change the run. */
   refuseWhenMuted(): void {
-    if (this.muted) throw new TypeError('status() and inspect() must only look: they may not touch the Host');
+    if (this.muted) throw hostError(TypeError, ERRORS.say('muted', {}));
   }
 
   /** Fails the run because the node's code threw an uncaught error. */
@@ -137,12 +139,12 @@ export class Incarnation {
     if (this.world.testFrames?.(error).isThrower === true) return thrownByTest(this.world, error);
     const { text, notImplemented, isAnonymous } = describeThrown(error, this.world.isProxy);
     const { explain, describeStack } = this.implementation;
-    const what = explain?.(error) ?? (isAnonymous ? `threw ${text}` : text);
+    const what = explain?.(error) ?? (isAnonymous ? ERRORS.say('threw', { error: text }) : text);
     const described = describeStack(error);
     const stack = described === '' ? {} : { stack: described };
     const { id: node } = this.node;
     return notImplemented
-      ? { kind: 'crash', property: 'not implemented', message: text, node, notImplemented: true, ...stack }
+      ? { kind: 'crash', property: 'not implemented', message: String(text), node, notImplemented: true, ...stack }
       : { ...broken(`no crash/${when}`, { node, error: what }, { kind: 'crash' }), ...stack };
   }
 

@@ -67,7 +67,7 @@ export class Rejections implements RejectionListener {
       // The lab's own checks throw these on a client's machine. No student could catch one.
       if (ViolationError.violationOf(reason) !== undefined) continue;
       const { text: error } = describeThrown(reason, this.#world.isProxy);
-      if (!isOverdue && ROUTINE.test(error)) continue;
+      if (!isOverdue && ROUTINE.test(String(error))) continue;
       const stack = (): string => incarnation.crashOf(reason, 'rejected').stack ?? '';
       return {
         kind: 'threw',

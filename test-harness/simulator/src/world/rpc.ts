@@ -9,8 +9,9 @@
  * The calls on `world.facts`, `world.recorder` and `world.trace` only take notes for a report. You can skip them.
  */
 import type { RpcErrorCode } from '@lockstep/api';
+import type { Text } from '@lockstep/sentences';
 import { broken } from '../suite/words.ts';
-import { cut } from '../trace/bounded.ts';
+import { cut, cutPhrase } from '../trace/bounded.ts';
 import type { HandledRequest } from '../trace/line-recorder.ts';
 import type { ReceivedFact, RepliedFact } from '../trace/record.ts';
 import type { Rpc } from '../trace/rpc.ts';
@@ -23,7 +24,8 @@ import type { Incarnation } from './incarnation.ts';
 import { Message } from './message.ts';
 import { freshFate, MAX_NODES, resetFate } from './network.ts';
 import type { SimNode } from './node.ts';
-import { describeRefusal, describeThrown } from './thrown.ts';
+import { describeRefusal, describeThrown, withName } from './thrown.ts';
+import { ERRORS } from './words.ts';
 import { CODE, type World } from './world.ts';
 
 /** What the network will do to the message that is being sent. All messages reuse this object, which saves time. */
@@ -178,17 +180,14 @@ class Request extends Message {
     if (service === undefined) {
       world.trace('note', this.node.id, say('nothing serves', { method: call.name }));
       world.contentListener?.nothingServes(this.node.id, call);
-      return reply(world, incarnation, this, refusal('unavailable', `${this.node.id} does not serve yet`));
+      const reason = ERRORS.say('not serving', { node: this.node.id });
+      return reply(world, incarnation, this, refusal('unavailable', reason));
     }
     const handler: unknown = (service as Record<string, unknown>)[call.method];
     if (typeof handler !== 'function' || OBJECT_METHODS.has(call.method)) {
       world.trace('note', this.node.id, say('no method', { method: call.method }));
-      return reply(
-        world,
-        incarnation,
-        this,
-        refusal('unknown-method', `${this.node.id} serves no method "${call.method}"`),
-      );
+      const reason = ERRORS.say('no method', { node: this.node.id, method: call.method });
+      return reply(world, incarnation, this, refusal('unknown-method', reason));
     }
     this.markReceived(world);
     this.#recordHandlerStart(world, incarnation);
@@ -222,13 +221,13 @@ class Request extends Message {
 interface Refusal {
   readonly ok: false;
   readonly code: RpcErrorCode;
-  readonly message: string;
+  readonly reason: Text;
 }
 
 type Outcome = { readonly ok: true; readonly value: unknown } | Refusal;
 
-function refusal(code: RpcErrorCode, message: string): Refusal {
-  return { ok: false, code, message };
+function refusal(code: RpcErrorCode, reason: Text): Refusal {
+  return { ok: false, code, reason };
 }
 
 function answer(world: World, incarnation: Incarnation, request: Request, value: unknown): void {
@@ -264,18 +263,14 @@ function handlerThrew(world: World, incarnation: Incarnation, request: Request, 
   world.countFault('handlers that threw');
   if (world.recorder !== undefined) {
     const stack = incarnation.implementation.describeStack(error);
-    const what = `${text}${stack === '' ? '' : ` ${firstLine(stack)}`}`;
+    const what = stack === '' ? text : ERRORS.say('with place', { error: text, frame: firstLine(stack) });
     world.trace('threw', incarnation.node.id, say('threw', { method: call.name, error: what }));
     const thrown = { where: 'handler', method: call.name, error: text, stack: () => stack } as const;
     const reason = incarnation.implementation.explain?.(error);
     world.facts?.add(incarnation.node.id, { kind: 'threw', ...thrown, reason });
   }
-  reply(
-    world,
-    incarnation,
-    request,
-    refusal('handler-failed', `the handler of ${call.name} on ${incarnation.node.id} threw ${text}`),
-  );
+  const why = ERRORS.say('handler threw', { method: call.name, node: incarnation.node.id, error: text });
+  reply(world, incarnation, request, refusal('handler-failed', why));
 }
 
 function firstLine(text: string): string {
@@ -294,14 +289,13 @@ function reply(
   let content: unknown;
   let error = outcome.ok ? undefined : outcome;
   try {
-    content = copyPlain(outcome.ok ? outcome.value : outcome.message, 'the result');
+    content = copyPlain(outcome.ok ? outcome.value : String(outcome.reason), 'the result');
   } catch (thrown) {
     const why = describeRefusal(thrown, world.isProxy);
     world.facts?.unsendable(incarnation.node.id, call.method, why);
     world.contentListener?.resultRefused(incarnation.node.id, call, thrown);
-    const message = `${call.name}: ${why}`;
-    content = copyPlain(message, 'the result');
-    error = { ok: false, code: 'handler-failed', message };
+    error = refusal('handler-failed', withName(call.name, why));
+    content = copyPlain(String(error.reason), 'the result');
   }
   const { node } = incarnation;
   const message = new Reply(call, content, lastCopy.bytes, lastCopy.hash, error);
@@ -343,7 +337,9 @@ class Reply extends Message {
   describe(body: string): Rpc {
     const head = { method: this.call.name, isReply: true };
     if (this.#error === undefined) return { ...head, body };
-    return { ...head, error: this.#error.code, body: cut(this.#error.message) };
+    const { code, reason } = this.#error;
+    const failed = { ...head, error: code, body: cut(String(reason)) };
+    return typeof reason === 'string' ? failed : { ...failed, reason: cutPhrase(reason) };
   }
 
   override duplicate(): Message {
@@ -363,6 +359,10 @@ class Reply extends Message {
     const isFromHandler = this.#error === undefined || this.#error.code === 'handler-failed';
     if (isFromHandler && !this.call.done) this.markReceived(world);
     if (this.#error === undefined) this.call.succeed(this.content);
-    else this.call.fail(this.#error.code, this.#error.message);
+    else failCall(this.call, this.#error);
   }
+}
+
+function failCall(call: Call, { code, reason }: Refusal): void {
+  call.fail(code, String(reason), () => reason);
 }

@@ -20,8 +20,8 @@ export function say(text: string, ...values: readonly (string | number)[]): stri
   return (own ?? text).replace(/\{(\d)\}/g, (_, place: string) => String(values[Number(place) - 1] ?? ''));
 }
 
-/** Formats a message. The word "reply" is translated. */
+/** Formats a message. The word "reply" and the reason for an error are translated. */
 export function formatMessage({ content, method, isReply, error, body }: MessagePart): string {
   if (!isReply) return content;
-  return say('{1} reply{2}', method, ` ${error === undefined ? '' : `${error}: `}${body}`);
+  return say('{1} reply{2}', method, ` ${error === undefined ? body : `${error}: ${say(body)}`}`);
 }

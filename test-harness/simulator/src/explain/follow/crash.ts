@@ -60,7 +60,7 @@ export function firstException(run: FailedRun<unknown>): Finding[] {
 
 /** A handler may throw on purpose to reject a request, but not one of the language's own errors. */
 function isUnintended({ where, error }: ThrownErrorFact): boolean {
-  return where !== 'handler' || LANGUAGE_ERROR.test(error);
+  return where !== 'handler' || LANGUAGE_ERROR.test(String(error));
 }
 
 function describeException({ node, where, method, error, reason }: ThrownErrorFact, stack: string): Sentence {

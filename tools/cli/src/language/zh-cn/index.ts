@@ -17,6 +17,7 @@ import counted from './counted.json';
 import { DYNAMO } from './dynamo.ts';
 import { DYNAMO_EXPLAIN } from './dynamo-explain.ts';
 import { DYNAMO_PICTURE } from './dynamo-picture.ts';
+import { ERRORS } from './errors.ts';
 import { EXPLAIN } from './explain.ts';
 import exported from './exports.json';
 import faults from './faults.json';
@@ -77,6 +78,7 @@ import { WORLD } from './world.ts';
 /** The sentences about runs, keyed by table name and sentence id. */
 const TABLES = {
   dynamo: DYNAMO,
+  errors: ERRORS,
   explain: EXPLAIN,
   'figure-2': FIGURE_2,
   follow: FOLLOW,
