@@ -7,6 +7,7 @@ export {
   COUNT_ID,
   isText,
   distinctTexts,
+  eitherOf,
   joinTexts,
   LIST_ID,
   mapText,

@@ -39,6 +39,12 @@ export function joinTexts(items: readonly Text[], separator: string): Sentence {
   return new Sentence({ id: LIST_ID, values: { items, separator } }, () => items.join(separator));
 }
 
+/** Joins alternatives, as in `lab3a or lab3b`. They are names, so only the "or" is translated. */
+export function eitherOf(names: readonly string[]): Text {
+  const [first = '', ...rest] = names;
+  return rest.length === 0 ? first : msg`${first} or ${eitherOf(rest)}`;
+}
+
 /** Removes repetitions. A `Set` can't, because two messages with the same English are different objects. */
 export function distinctTexts(texts: readonly Text[]): Text[] {
   return [...new Map(texts.map((text) => [String(text), text])).values()];

@@ -1,4 +1,4 @@
-import { MessageError, msg } from '@lockstep/sentences';
+import { eitherOf, MessageError, msg } from '@lockstep/sentences';
 import { Redis } from 'ioredis';
 import { messageOf } from '@lockstep/files';
 
@@ -116,7 +116,7 @@ async function requirePersistence(
   const unknown: string[] = [];
   for (const [name, { safe, danger }] of Object.entries(SAFE_SETTINGS)) {
     const value = settings[name];
-    const wanted = safe.join(' or ');
+    const wanted = eitherOf(safe);
     if (value === undefined) unknown.push(`${name} to ${wanted}`);
     else if (!safe.some((one) => one === value))
       throw new QueueProblem(

@@ -45,13 +45,14 @@ export async function renderRunPage(view: RunView, served?: ServedPage): Promise
   // The policy allows only our own script and no external resources, whatever text the run contains.
   const connect = served === undefined ? '' : `; connect-src 'self'`;
   const policy = `default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'${connect}`;
+  const seed = (view.language?.words['seed {1}'] ?? 'seed {1}').replace('{1}', () => view.seed);
   return `<!doctype html>
 <html lang="${markup(view.language?.tag ?? 'en')}">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
-<title>${markup(`${view.test.id}, seed ${view.seed}`)}</title>
+<title>${markup(`${view.test.id}, ${seed}`)}</title>
 <style>${STYLE}</style>
 </head>
 <body>

@@ -1,4 +1,4 @@
-import { msg, type Text } from '@lockstep/sentences';
+import { joinTexts, msg, type Text } from '@lockstep/sentences';
 import * as api from '@lockstep/api';
 import { packedTextSchema } from '@lockstep/simulator/failure';
 import { join } from 'node:path';
@@ -174,7 +174,7 @@ function describeMissingEntry(sources: Sources, entry: string): Text {
   const [name, paths] = [show(sources.name), [...sources.files.keys()]];
   const below = paths.filter((path) => path.endsWith(`/${entry}`)).map((path) => show(path));
   if (below.length > 0)
-    return msg`There is no ${entry} in ${name}; there is ${below.slice(0, 3).join(' and ')}.`;
+    return msg`There is no ${entry} in ${name}; there is ${joinTexts(below.slice(0, 3), ' and ')}.`;
   if (paths.length === 0) return msg`There is no ${entry} in ${name}; it holds no TypeScript file.`;
   const top = paths.filter((path) => !path.includes('/'));
   return msg`There is no ${entry} in ${name}; it holds ${(top.length > 0 ? top : paths).slice(0, 5).join(', ')}.`;

@@ -86,11 +86,13 @@ function translateMessage(
   const translated = translations.texts.get(template) ?? visibleLines(template);
   const text = translated.replace(PLACEHOLDER, (_, verbatim: string, number: string) => {
     const value = values[number];
-    const part = verbatim !== '' && typeof value === 'string' ? value : translateValue(value, translations);
+    // A path or a name keeps the spaces around it, which show where it ends.
+    if (verbatim !== '' && typeof value === 'string') return value;
+    const part = translateValue(value, translations);
     isWhole &&= part !== undefined;
-    return part ?? '';
+    return withSeams(part ?? '');
   });
-  return isWhole ? text : undefined;
+  return isWhole ? text.replace(SEAMS, '') : undefined;
 }
 
 /** The separator is repeated for each item, so a long one could make a small phrase fill the memory. */
@@ -103,7 +105,9 @@ function translateList(
   if (!Array.isArray(items) || typeof separator !== 'string' || separator.length > MAX_SEPARATOR)
     return undefined;
   const parts = items.map((item: Value) => translateValue(item, translations));
-  return parts.includes(undefined) ? undefined : parts.join(separator);
+  if (!parts.every((part) => part !== undefined)) return undefined;
+  const between = translations.texts.get(separator) ?? separator;
+  return parts.map(withSeams).join(between).replace(SEAMS, '');
 }
 
 function translateCount({ count, noun }: Phrase['values'], { counted }: Translations): string | undefined {
@@ -123,9 +127,14 @@ function translateValue(value: Value | undefined, translations: Translations): s
 const SEAM = '\0';
 /**
  * Matches the markers, so they can be removed. If a marker is between two Chinese characters, the space next to it
- * matches too, because Chinese has no spaces between words.
+ * matches too, because Chinese has no spaces between words. So does a space after a full-width stop or comma.
  */
-const SEAMS = /(?<=\p{Script=Han}) \0+(?=\p{Script=Han})|(?<=\p{Script=Han})\0+ (?=\p{Script=Han})|\0/gu;
+const SEAMS =
+  /(?<=\p{Script=Han}) \0+(?=\p{Script=Han})|(?<=\p{Script=Han})\0+ (?=\p{Script=Han})|(?<=[。？！，；])\0+ (?! )|\0/gu;
+
+function withSeams(value: string): string {
+  return `${SEAM}${value}${SEAM}`;
+}
 
 /** Translates a sentence from one of the tables. */
 function translateSentence({ id, values }: Phrase, translations: Translations): string | undefined {
@@ -137,7 +146,7 @@ function translateSentence({ id, values }: Phrase, translations: Translations): 
   const text = fill(inOwnWords(words, values, translations), values, (value) => {
     const part = typeof value === 'object' ? translatePhrase(value, translations) : String(value);
     isWhole &&= part !== undefined;
-    return `${SEAM}${part ?? ''}${SEAM}`;
+    return withSeams(part ?? '');
   });
   return isWhole ? text.replace(SEAMS, '') : undefined;
 }

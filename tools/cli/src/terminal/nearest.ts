@@ -1,4 +1,4 @@
-import { msg, type Text } from '@lockstep/sentences';
+import { eitherOf, msg, type Text } from '@lockstep/sentences';
 import { distance as editDistance } from 'fastest-levenshtein';
 
 /** Returns the names that are closest to `typed`, best first. May be empty. */
@@ -16,7 +16,7 @@ export function nearest(typed: string, names: readonly string[], count = 3): str
 /** Suggests similar names, or lists the available ones. Append the result to a message about an unknown name. */
 export function suggest(typed: string, names: readonly string[]): Text {
   const near = nearest(typed, names);
-  if (near.length > 0) return msg`Did you mean ${near.join(' or ')}?`;
+  if (near.length > 0) return msg`Did you mean ${eitherOf(near)}?`;
   const shown = names.length > 6 ? [...names.slice(0, 6), '…'] : names;
   return names.length === 0 ? 'There are none.' : msg`Available: ${shown.join(', ')}.`;
 }

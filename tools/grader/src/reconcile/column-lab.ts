@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { eitherOf, msg } from '@lockstep/sentences';
 import { compactName, sum, tokensOf } from '@lockstep/runs';
 import { GradingError } from '../formats/grading-error.ts';
 import type { Results } from '../formats/results.ts';
@@ -66,7 +66,7 @@ export function labOfColumn({ labs }: Results, { title, possible, others }: Colu
     labs.some((lab) => lab.possible === possible) ||
     others.some((one) => isSibling(one, title) || labs.some((lab) => namesLab(one, lab)));
   if (only === undefined && (isTotal || !isLikeOneLab)) return undefined;
-  const choices = (only === undefined ? labs : named).map(({ id }) => `--lab ${id}`).join(' or ');
+  const choices = eitherOf((only === undefined ? labs : named).map(({ id }) => `--lab ${id}`));
   throw new GradingError(
     msg`The results cover several labs, and the column "${title}" may be for just one. Export one lab's
         points with ${choices}, or the total with --lab all.`,

@@ -1,4 +1,4 @@
-import { joinTexts, msg, type Text } from '@lockstep/sentences';
+import { eitherOf, joinTexts, msg, type Text } from '@lockstep/sentences';
 import { compactName, UNREADABLE_WORK, wordsOf } from '@lockstep/runs';
 import { show } from '@lockstep/test-harness/load';
 import { findInRoster, withList, type Roster } from '../read/lists/roster.ts';
@@ -476,7 +476,7 @@ export function suggestStudents(typed: string, identities: Iterable<Pick<Identit
     )
     .map(({ id, name }) => (name === undefined ? id : `${name} (${id})`));
   if (alike.length === 0) return '';
-  return msg` Did you mean ${alike.slice(0, 3).join(' or ')}?`;
+  return msg` Did you mean ${eitherOf(alike.slice(0, 3))}?`;
 }
 
 function namesOf({ id, name, email }: Person): string[] {

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { eitherOf, msg } from '@lockstep/sentences';
 import { basename } from 'node:path';
 import { GradingError } from '../formats/grading-error.ts';
 import { plainKey } from '../formats/tables.ts';
@@ -102,7 +102,7 @@ function assignTo(
   const other = row && others.find((one) => idsOf(one) !== idsOf(row));
   if (row !== undefined && other !== undefined && entry === undefined)
     throw new GradingError(
-      msg`"${student}" could be ${[row, other].map(idsOf).join(' or ')}. Use the student's id.`,
+      msg`"${student}" could be ${eitherOf([row, other].map(idsOf))}. Use the student's id.`,
     );
   // A correction from one member counts for the whole group.
   const students = row?.students ?? (entry === undefined ? undefined : [personOf(entry)]);

@@ -5,6 +5,7 @@ import type { TestInfo } from '@lockstep/test-harness/runner';
 import type { Override } from '../read/lists/overrides.ts';
 import type { LabPlan } from '../settings/plan.ts';
 import type { Results } from '../formats/results.ts';
+import { describeTarget } from './override-target.ts';
 
 /** True unless the test is dropped or awarded. Only then can its runs cost points or trigger a ceiling. */
 export function affectsScore({ dropped = [], awarded = [] }: LabPlan, test: string): boolean {
@@ -26,7 +27,7 @@ export function scoreMissing({ id, points }: TestInfo): TestScore {
 
 /** The note on an override that a remedy has replaced. */
 export function supersededNote({ target }: Override): Text {
-  return msg`The override of ${target} has no effect, because that test is dropped or awarded.`;
+  return msg`The override of ${describeTarget(target)} has no effect, because that test is dropped or awarded.`;
 }
 
 /** Says if an override keeps a student from gaining by a remedy. */
@@ -36,7 +37,7 @@ export function noteOnRemedy(plans: readonly LabPlan[], { target }: Override): T
       ['total', lab.id].includes(target) && dropped.length + awarded.length > 0,
   );
   return isAbove
-    ? [msg`The override of ${target} stands, so a dropped or awarded test gains this student nothing.`]
+    ? [msg`The override of ${describeTarget(target)} stands, so a dropped or awarded test gains this student nothing.`]
     : [];
 }
 

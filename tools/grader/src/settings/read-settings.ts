@@ -1,7 +1,7 @@
 import { msg, type Text } from '@lockstep/sentences';
 import { MIN_SECRET_LENGTH } from '@lockstep/runs';
 import { dirname, resolve } from 'node:path';
-import { parse } from 'yaml';
+import { LineCounter, parse, YAMLError } from 'yaml';
 import type { ZodType } from 'zod';
 import type { $ZodIssue } from 'zod/v4/core';
 import { latePolicy } from '../time/late.ts';
@@ -29,12 +29,15 @@ export interface ReadConfig {
 export function readGradingConfig(file: string): ReadConfig {
   const text = plainYaml(readText(file));
   checkYamlDepth(file, text);
+  const lineCounter = new LineCounter();
   let data: unknown;
   try {
-    data = parse(text, { maxAliasCount: 100 });
+    data = parse(text, { maxAliasCount: 100, lineCounter, prettyErrors: false });
   } catch (error) {
     const [what = ''] = (error as Error).message.split('\n');
-    throw new GradingError(msg`${file} is not valid YAML: ${what.replace(/:$/, '')}.`);
+    if (!(error instanceof YAMLError)) throw new GradingError(msg`${file} is not valid YAML: ${what}.`);
+    const { line, col } = lineCounter.linePos(error.pos[0]);
+    throw new GradingError(msg`${file} is not valid YAML: ${what} at line ${line}, column ${col}.`);
   }
   const [folder, locate] = [dirname(resolve(file)), locator(file, text)];
   const whole = validated(gradingFileSchema, tolerated(data), locate);

@@ -10,6 +10,7 @@ import type { LabResult } from '../formats/results.ts';
 import { memberNamed } from './members.ts';
 import { isManual, worthOf } from './override-worth.ts';
 import { isOutdated, isUnchanged, type OverrideState } from './situation.ts';
+import { describeTarget } from '../score/override-target.ts';
 
 /** Finds the overrides of a lab or of the total whose work has changed, or earns other points, as after an award. */
 export function outdatedOverrides(states: readonly OverrideState[]): Hold[] {
@@ -19,9 +20,9 @@ export function outdatedOverrides(states: readonly OverrideState[]): Hold[] {
     const before = shortPoints((given.earnedPercent * scored.possible) / 100);
     const text =
       given.work === now.work
-        ? msg`The override of ${target} gives ${points} points. The work earned ${before} then, and earns
+        ? msg`The override of ${describeTarget(target)} gives ${points} points. The work earned ${before} then, and earns
             ${earned} now.`
-        : msg`The override of ${target} gives ${points} points, but the work has changed since, and earns
+        : msg`The override of ${describeTarget(target)} gives ${points} points, but the work has changed since, and earns
             ${earned}.`;
     const claims = [
       claim('points', 'teacher', `${target} ${points}`),
@@ -50,7 +51,7 @@ export function unscopedOverrides(identity: Identity, shared: readonly Override[
       one.target === target ? [memberNamed(identity, one.student)] : [],
     );
     if (named.includes(undefined) || identity.students.every((member) => named.includes(member))) return [];
-    const text = msg`The override of ${target} names ${student}, who is in a group.`;
+    const text = msg`The override of ${describeTarget(target)} names ${student}, who is in a group.`;
     return { ...hold('override-scope', text), claims: [claim('points', 'teacher', `${target} ${student}`)] };
   });
 }
@@ -67,12 +68,12 @@ export function inapplicableOverrides(
     const claims = [claim('points', 'teacher', `${target} ${points}`)];
     const test = own.tests.find(({ id }) => id === target);
     if (test === undefined && own.tests.length > 0) {
-      const text = msg`The override of ${target} has no effect, because that test doesn't apply to this submission.`;
+      const text = msg`The override of ${describeTarget(target)} has no effect, because that test doesn't apply to this submission.`;
       return { ...hold('unused-override', text), lab: own.lab, claims };
     }
     const most = shortPoints(test?.possible ?? worthOf(plans, target));
     if (isBonus === true || shortPoints(points) <= most) return [];
-    const text = msg`The override of ${target} gives ${shortPoints(points)} points, but the maximum is ${most}.`;
+    const text = msg`The override of ${describeTarget(target)} gives ${shortPoints(points)} points, but the maximum is ${most}.`;
     return { ...hold('excessive-override', text), lab: own.lab, claims };
   });
 }

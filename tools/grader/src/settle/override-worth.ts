@@ -8,6 +8,7 @@ import type { Override } from '../read/lists/overrides.ts';
 import { maximumOf, overrideTargets, type LabPlan } from '../settings/plan.ts';
 import type { ManualResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
 import { affectsScore } from '../score/remedies.ts';
+import { describeTarget } from '../score/override-target.ts';
 
 /**
  * Returns the maximum points of a test, an item, a lab or the total. Overrides are measured against this maximum, even
@@ -75,7 +76,7 @@ export function refuseExcess(override: Override, plans: readonly LabPlan[]): voi
   const most = outOf ?? worthOf(plans, isManual(plans, target) ? target : target.replace(/\/.*/, ''));
   if (isBonus === true || isDropped(plans, target) || shortPoints(points) <= shortPoints(most)) return;
   throw new GradingError(
-    msg`The override of ${target} gives ${student} ${shortPoints(points)} points, but the maximum is
+    msg`The override of ${describeTarget(target)} gives ${student} ${shortPoints(points)} points, but the maximum is
         ${shortPoints(outOf ?? worthOf(plans, target))}. Correct it, or write "yes" in a column "bonus".`,
   );
 }

@@ -1,4 +1,4 @@
-import { distinctTexts, msg, type Text } from '@lockstep/sentences';
+import { distinctTexts, joinTexts, msg, type Text } from '@lockstep/sentences';
 import { deduct, roundPoints, shortPoints, sum } from '@lockstep/runs';
 import { doubtOnDraft, doubtUntil } from '../reconcile/evidence.ts';
 import { handedInMs } from '../reconcile/handed-in.ts';
@@ -440,16 +440,16 @@ export class Settlement {
     const costs = (policy: LatePolicy, atMs = time): number =>
       1 - (this.#latenessBy(policy, atMs)?.factor ?? 1);
     const extensions = entries.flatMap(({ extendedTo, extraDays, standingDays }) => [
-      ...(standingDays === undefined ? [] : [`+${standingDays} d`]),
+      ...(standingDays === undefined ? [] : [msg`+${standingDays} d`]),
       ...(extendedTo === undefined ? [] : [extendedTo.replace(/^\D*: /, '')]),
-      ...(extraDays === undefined ? [] : [`+${extraDays} d`]),
+      ...(extraDays === undefined ? [] : [msg`+${extraDays} d`]),
     ]);
     const isReduced = (policy: LatePolicy): boolean => {
       const [plain, unit] = [lateness(time, 0, policy), policy.penaltyPerHour ? 'hours' : 'days'] as const;
       return (this.#latenessBy(policy)?.[unit] ?? 0) < (plain[unit] ?? 0) && costs(policy) < 1 - plain.factor;
     };
     if (extensions.length > 0 && policies.some(isReduced))
-      notes.push(msg`An extension (${[...new Set(extensions)].join(', ')}) reduces the late penalty.`);
+      notes.push(msg`An extension (${joinTexts(distinctTexts(extensions), ', ')}) reduces the late penalty.`);
     if (policies.some((policy) => costs(policy) > 0 && costs(policy, time - 60_000) === 0))
       notes.push('The work is late by less than a minute. To forgive that, set `graceMinutes`.');
     const classDueMs = Date.parse(this.#handin.classDue ?? '');

@@ -31,7 +31,7 @@ export function describeCoverage(coverage: Coverage, { translate, list }: Wordin
   ];
   return [
     ...(compared.length === 0 ? ['No submission could be searched for similar code.'] : done).map(translate),
-    ...gaps.map(({ reason, names }) => `${translate(GAPS[reason])}: ${list(names)}`),
+    ...gaps.map(({ reason, names }) => translate(msg`${GAPS[reason]}: `) + list(names)),
   ];
 }
 

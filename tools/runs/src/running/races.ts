@@ -178,5 +178,5 @@ export function describeRace(
     seed === undefined
       ? `test ${test.split('/')[0]} --test ${test} --minutes 10 --bail`
       : `replay ${test} --seed ${seed}`;
-  return `${text}\n${translate('Run this in the folder with the code')}: npx lockstep ${command} --impl . --race`;
+  return `${text}\n${translate(msg`Run this in the folder with the code: `)}npx lockstep ${command} --impl . --race`;
 }

@@ -4,7 +4,7 @@ import { lateLabel } from '@lockstep/grader/time/late';
 import { fit, visibleText } from '@lockstep/test-harness/text';
 import { localize, type Io } from '../../terminal/io.ts';
 import { renderTable } from '../../terminal/table.ts';
-import { msg, pluralize, type Text } from '@lockstep/sentences';
+import { joinTexts, msg, pluralize, type Text } from '@lockstep/sentences';
 import { duration } from './duration.ts';
 
 /** Prints a dry run: one line per submission or absent student, then the estimated time. */
@@ -17,7 +17,7 @@ export function showPreview(
     fit(visibleText(row.name), 32),
     fit(visibleText(studentNamesOf(row)), 28),
     stateOf(io, row),
-    visibleText([...reasonsOf(row), ...(row.notes ?? [])].map((text) => localize(io, text)).join(' ')),
+    visibleText(localize(io, joinTexts([...reasonsOf(row), ...(row.notes ?? [])], ' '))),
   ]);
   const columns = ['submission', 'student', 'state', 'notes'].map((title) => ({
     title: localize(io, title),
@@ -89,8 +89,9 @@ function worst({ labs }: SubmissionResult): string {
 function stateOf(io: Io, row: SubmissionResult): string {
   const { colors } = io;
   const status = worst(row);
-  const mark = isMarkedLate(row) ? `, ${localize(io, 'marked late')}` : '';
-  const late = row.late === undefined ? mark : `, ${localize(io, lateLabel(row.late))}`;
+  const comma = localize(io, ', ');
+  const mark = isMarkedLate(row) ? `${comma}${localize(io, 'marked late')}` : '';
+  const late = row.late === undefined ? mark : `${comma}${localize(io, lateLabel(row.late))}`;
   if (row.status === 'not-graded') return colors.yellow(`${localize(io, 'held')}${late}`);
   if (status === 'graded')
     return late === ''

@@ -105,7 +105,7 @@ function showTests(io: Io, lab: LabInfo): void {
     lab.layers.length === 0
       ? msg`${lab.entry} (contract ${lab.contract}), ${size}`
       : msg`${lab.entry} (contract ${lab.contract}, on ${ownLayersOf(lab).join(', ')}), ${size}`;
-  io.out(`${io.colors.bold(lab.id)}  ${localize(io, lab.title)}: ${localize(io, head)}`);
+  io.out(`${io.colors.bold(lab.id)}  ${localize(io, msg`${lab.title}: ${head}`)}`);
   for (const sentence of sentencesOf(lab.course, 'summary')) io.out(localize(io, sentence));
   const parts = [...(lab.firstSteps === undefined ? [] : [lab.firstSteps]), ...lab.parts];
   const idWidth = Math.max(...parts.flatMap((part) => part.tests.map(({ id }) => `  ${id}`.length)));

@@ -1,4 +1,4 @@
-import { msg, type Text } from '@lockstep/sentences';
+import { eitherOf, msg, type Text } from '@lockstep/sentences';
 import {
   causeOf,
   findFailingRun,
@@ -131,7 +131,7 @@ function onlyRow({ results: { submissions } }: Rows, student: string): Submissio
   const row = submissions.length === 1 ? submissions[0] : submissions.find(({ name }) => name === student);
   if (row !== undefined) return row;
   throw new UsageError(
-    msg`"${student}" could be ${submissions.map(fullName).join(' or ')}. Use the submission's name.`,
+    msg`"${student}" could be ${eitherOf(submissions.map(fullName))}. Use the submission's name.`,
   );
 }
 

@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { eitherOf, msg } from '@lockstep/sentences';
 import {
   fullName,
   suggestStudents,
@@ -79,7 +79,7 @@ function rowsOfOne(all: readonly SubmissionResult[], student: string): Submissio
   const rows = byId.length > 0 ? byId : fitting;
   const has = (id: string) => (row: SubmissionResult) => row.students?.some((one) => one.id === id);
   if (rows.length === 1 || rows[0]?.students?.some(({ id }) => rows.every(has(id)))) return rows;
-  throw new UsageError(msg`"${student}" could be ${rows.map(fullName).join(' or ')}. Use the student's id.`);
+  throw new UsageError(msg`"${student}" could be ${eitherOf(rows.map(fullName))}. Use the student's id.`);
 }
 
 /** The group's own name stands for all members. */

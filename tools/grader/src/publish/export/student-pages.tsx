@@ -108,10 +108,10 @@ function renderText(results: Results, row: SubmissionResult, times: Times | unde
     const details = [
       test.result.status === 'pass' ? '' : test.id,
       ...explain(row, test).split('\n'),
-      ...(local === undefined ? [] : [`${translate(local.purpose)}: ${local.command}`]),
+      ...(local === undefined ? [] : [`${translate(msg`${local.purpose}: `)}${local.command}`]),
     ];
     return [
-      `${translate(test.title)}: ${outOf(formatPoints(test.possible), formatPoints(test.points))}`,
+      `${translate(msg`${test.title}: `)}${outOf(formatPoints(test.possible), formatPoints(test.points))}`,
       ...details.flatMap((line) => (line === '' ? [] : [`    ${line}`])),
     ];
   });
@@ -233,7 +233,7 @@ function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: 
       {hasStack && <pre class="stack soft">{visibleLines(stack)}</pre>}
       {local !== undefined && (
         <p class="soft">
-          {translate(local.purpose)}: <code>{local.command}</code>
+          {translate(msg`${local.purpose}: `)}<code>{local.command}</code>
         </p>
       )}
     </div>

@@ -236,7 +236,7 @@ function whyNoTests(result: LabResult): string {
       .join(' '),
   );
   if (result.status === 'missing' && result.needsReview !== true) return reason;
-  return `${translate(result.status === 'refused' ? 'refused' : 'not graded')}: ${reason}`;
+  return translate(msg`${result.status === 'refused' ? 'refused' : 'not graded'}: `) + reason;
 }
 
 interface CellProps {

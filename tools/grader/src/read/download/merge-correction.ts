@@ -1,4 +1,4 @@
-import { msg, textOfError, type Text } from '@lockstep/sentences';
+import { eitherOf, msg, textOfError, type Text } from '@lockstep/sentences';
 import { isInOtherLanguage, locateEntry, ownLayersOf } from '@lockstep/runs';
 import { basename, posix } from 'node:path';
 import { othersAfter, overlayFiles, Refusal, show, type Sources } from '@lockstep/test-harness/load';
@@ -98,7 +98,7 @@ function replaceHelpers(
     }
   }
   if (folder === undefined) {
-    const entries = labs.map(({ entry }) => entry).join(' or ');
+    const entries = eitherOf(labs.map(({ entry }) => entry));
     const names = unplaced.slice(0, 3).map(([path]) => show(path));
     return {
       problem: msg`There is no ${entries} in the correction, and the student's submission has no file like

@@ -1,4 +1,4 @@
-import { MessageError, msg } from '@lockstep/sentences';
+import { eitherOf, MessageError, msg } from '@lockstep/sentences';
 import { byName, isGoWorkFolder, languageOf, locateEntry, workFolder, type Engine } from '@lockstep/runs';
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
@@ -43,7 +43,7 @@ export async function findSubmissions(
   const submissions = named(paths.flatMap((path) => submissionsIn(path, wanted))).map(withUpload);
   const graded = chosen ?? (await labsHandedIn(engine, submissions, labs));
   if (graded.length === 0 || submissions.length === 0) {
-    const entries = wanted.map(({ entry }) => entry).join(' or ');
+    const entries = eitherOf(wanted.map(({ entry }) => entry));
     throw new NothingToGrade(
       msg`There is no submission in ${paths.join(', ')}: no folder or archive there contains ${entries}.`,
     );

@@ -15,6 +15,7 @@ import {
   readTable,
   type Table,
 } from '../../formats/tables.ts';
+import { describeTarget } from '../../score/override-target.ts';
 
 /** Points that a teacher sets by hand. */
 export interface Override {
@@ -141,7 +142,7 @@ export function readOverrides(file: string, encoding?: string, options: Override
     const key = `${plainKey(override.student)} ${override.target.toLowerCase()}`;
     if (seen.has(key)) {
       throw new GradingError(
-        msg`${where}: there is already an override of ${override.target} for ${override.student}.`,
+        msg`${where}: there is already an override of ${describeTarget(override.target)} for ${override.student}.`,
       );
     }
     seen.add(key);

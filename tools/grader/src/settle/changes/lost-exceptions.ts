@@ -10,6 +10,7 @@ import type { SubmissionResult } from '../../formats/results.ts';
 import type { RosterEntry } from '../../formats/roster-entry.ts';
 import { deadlineOf, lateness, timeLate, type Lateness } from '../../time/late.ts';
 import { parseDateTime } from '../../time/date-times.ts';
+import { describeTarget } from '../../score/override-target.ts';
 
 /**
  * Returns a line for each override that is gone or has other points, and for each extension that no longer covers the
@@ -50,7 +51,7 @@ function lostOverrides(row: SubmissionResult, overrides: readonly Override[]): T
       (one) => one.outOf !== undefined || shortPoints(one.points) === shortPoints(points),
     );
     const today = own[0]?.points ?? 'none';
-    return isKept ? [] : msg`the override of ${id} for ${fullName(row)}: ${shortPoints(points)} → ${today}`;
+    return isKept ? [] : msg`the override of ${describeTarget(id)} for ${fullName(row)}: ${shortPoints(points)} → ${today}`;
   });
 }
 
