@@ -52,9 +52,7 @@ const WORDS =
 function englishIn(text: string, own: readonly string[]): string | undefined {
   const rest = own
     .reduce((left, one) => left.replaceAll(one, ''), text)
-    .replaceAll(/"(?:[^"\\]|\\.)*"|<[^>]*>/g, '')
-    // The error of a failed call isn't translated, because the code sees it.
-    .replaceAll(/ (unavailable|unknown-method|handler-failed|invalid-argument): .*/g, '');
+    .replaceAll(/"(?:[^"\\]|\\.)*"|<[^>]*>/g, '');
   return WORDS.exec(rest)?.[0];
 }
 

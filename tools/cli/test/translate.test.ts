@@ -1,5 +1,14 @@
 /* How messages are translated. */
-import { joinTexts, msg, pluralize, Sentence, withPhrase, type Phrase, type Text } from '@lockstep/sentences';
+import {
+  eitherOf,
+  joinTexts,
+  msg,
+  pluralize,
+  Sentence,
+  withPhrase,
+  type Phrase,
+  type Text,
+} from '@lockstep/sentences';
 import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -40,7 +49,27 @@ describe('a message', () => {
   it('is translated after a trip through JSON', () => {
     const message = msg`found in ${joinTexts([pluralize(1, 'run'), 'password'], ', ')}`;
     const stored = withPhrase(String(message), JSON.parse(JSON.stringify(message)) as Phrase);
-    expect(chinese(stored)).toBe('找到了，用了 1 次运行, 密码');
+    expect(chinese(stored)).toBe('找到了，用了 1 次运行，密码');
+  });
+
+  it('translates the "or" between names, but not the names', () => {
+    const message = msg`Did you mean ${eitherOf(['lab3a', 'password', 'lab3b'])}?`;
+    expect(String(message)).toBe('Did you mean lab3a or password or lab3b?');
+    expect(chinese(message)).toBe('你是不是要找 lab3a 或 password 或 lab3b？');
+  });
+
+  it('has no spaces between Chinese words or sentences, except around a name', () => {
+    const overrideOf = (target: Text): Text =>
+      msg`The override of ${target} gives ${9} points, but the maximum is ${5}.`;
+    expect(chinese(overrideOf(msg`total`))).toBe('总分的人工改分是 9 分，但满分是 5 分。');
+    expect(chinese(overrideOf('报告'))).toBe('报告 的人工改分是 9 分，但满分是 5 分。');
+    expect(chinese(joinTexts(['No work was found.', 'No points changed.'], ' '))).toMatch(/^\S+。\S+。$/);
+  });
+
+  it('names the statuses of a regrade', () => {
+    expect(chinese(msg`${'raft'} is now ${'refused'} (before: ${'graded'})`)).toBe(
+      'raft 的状态变为“被拒收”（原为“已评分”）',
+    );
   });
 
   it('keeps the English plural of a noun that has no translation', () => {

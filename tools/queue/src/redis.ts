@@ -117,7 +117,7 @@ async function requirePersistence(
   for (const [name, { safe, danger }] of Object.entries(SAFE_SETTINGS)) {
     const value = settings[name];
     const wanted = eitherOf(safe);
-    if (value === undefined) unknown.push(`${name} to ${wanted}`);
+    if (value === undefined) unknown.push(`${name} to ${String(wanted)}`);
     else if (!safe.some((one) => one === value))
       throw new QueueProblem(
         msg`The Redis at ${place} ${danger}, so jobs could be lost. Set ${name} to ${wanted} (it is ${value}).`,

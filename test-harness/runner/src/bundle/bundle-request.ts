@@ -11,6 +11,7 @@ import {
 } from './build-request.ts';
 import { withClassNames } from './class-names.ts';
 import { findForbiddenCall } from './forbidden-calls.ts';
+import { BUNDLER_ERRORS } from './words.ts';
 import { hasOldDecorators, SETTINGS, type BuildFailureCode } from '../submission/sources.ts';
 import { MODULE_NAMESPACE } from './module-code.ts';
 import { withoutSourceMap } from './own-map.ts';
@@ -230,7 +231,8 @@ function wordsFor(message: Message): Text {
       ? msg`imports "${name}", which ${module} does not export`
       : msg`imports "${name}", which ${module} doesn't have here. ${remedy}`;
   }
-  return message.text.replaceAll(`${SUBMISSION}:`, '').replace(/\.$/, '');
+  const error = message.text.replaceAll(`${SUBMISSION}:`, '').replace(/\.$/, '');
+  return codeOf(message) === 'syntax' ? BUNDLER_ERRORS.say('syntax', { error }) : error;
 }
 
 function printable(text: string): string {

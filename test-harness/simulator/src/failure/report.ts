@@ -196,7 +196,11 @@ function rowOf({ message, phrase }: StoredSentence, show: (text: string | Senten
 }
 
 function describeThrow({ node, times, message, phrase }: NonNullable<Failure['threw']>): Sentence {
-  return sayWorld(times === 1 ? 'threw once' : 'threw often', { node, times, error: withPhrase(message, phrase) });
+  return sayWorld(times === 1 ? 'threw once' : 'threw often', {
+    node,
+    times,
+    error: withPhrase(message, phrase),
+  });
 }
 
 /** The name of the failure already says that a history isn't linearizable, so the reason stands alone. */

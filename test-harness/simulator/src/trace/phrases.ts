@@ -49,7 +49,12 @@ export class Phrases {
     for (const event of events) {
       const { kind, message, text, phrase } = event;
       const isFailed = phrase?.values['reason'] !== undefined;
-      const { loss, to = '', body = '', reason } = ((kind === 'lost' || isFailed) && readMessage(event)) || {};
+      const {
+        loss,
+        to = '',
+        body = '',
+        reason,
+      } = ((kind === 'lost' || isFailed) && readMessage(event)) || {};
       if (reason !== undefined) this.add(withPhrase(body, reason));
       if (loss !== undefined) this.add(describeLoss(loss, to));
       else if (kind === 'violation') this.addViolation(event);

@@ -35,7 +35,12 @@ export function describeRpc({ method, isReply, body, error, reason, loss }: Rpc)
 }
 
 const REQUESTS: ReadonlySet<string> = new Set(['trace/request', 'trace/bare request']);
-const REPLIES: ReadonlySet<string> = new Set(['trace/value reply', 'trace/bare reply', 'trace/error reply', 'trace/explained reply']);
+const REPLIES: ReadonlySet<string> = new Set([
+  'trace/value reply',
+  'trace/bare reply',
+  'trace/error reply',
+  'trace/explained reply',
+]);
 
 /** Returns the message that a phrase describes, if it describes one. */
 export function rpcOf(phrase: Phrase | undefined): Rpc | undefined {

@@ -238,8 +238,7 @@ export class SimDisk {
     } else this.#keep(write);
     world.states?.set(this.#node.id, writingName(write), undefined);
     const settle = (): void => {
-      if (fails)
-        write.reject(hostError(DiskError, ERRORS.say('write failed', {})));
+      if (fails) write.reject(hostError(DiskError, ERRORS.say('write failed', {})));
       else write.resolve();
     };
     const describe = (): Sentence =>

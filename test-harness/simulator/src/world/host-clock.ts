@@ -36,8 +36,7 @@ export function makeClock(incarnation: Incarnation, scope: string): Clock {
   };
   const after = (ms: number, run: () => void): Timer => {
     if (typeof run !== 'function') throw hostError(TypeError, ERRORS.say('bad callback', {}));
-    if (typeof ms !== 'number' || Number.isNaN(ms))
-      throw hostError(TypeError, ERRORS.say('bad delay', {}));
+    if (typeof ms !== 'number' || Number.isNaN(ms)) throw hostError(TypeError, ERRORS.say('bad delay', {}));
     incarnation.refuseWhenMuted();
     if (!incarnation.alive) return Object.freeze({ cancel: () => undefined });
     const delayMs = Math.min(Math.max(ms, 0), MAX_DELAY_MS);

@@ -7,7 +7,16 @@
  * share one machine.
  */
 import { DEFAULT_CALL_TIMEOUT_MS, RpcError } from '@lockstep/api';
-import type { CallOptions, CancelSignal, Client, Disk, Host, Logger, Random, RpcErrorCode } from '@lockstep/api';
+import type {
+  CallOptions,
+  CancelSignal,
+  Client,
+  Disk,
+  Host,
+  Logger,
+  Random,
+  RpcErrorCode,
+} from '@lockstep/api';
 import type { Text } from '@lockstep/sentences';
 import { preview } from '../trace/preview.ts';
 import { say } from '../trace/words.ts';
@@ -155,8 +164,7 @@ function startCall(
   const signal = options?.signal;
   if (signal !== undefined && !isSignal(signal))
     return invalidArgument(ERRORS.say('bad signal', { given: kindOf(signal) }));
-  if (signal?.aborted === true)
-    return refuseCall('cancelled', ERRORS.say('aborted', {}));
+  if (signal?.aborted === true) return refuseCall('cancelled', ERRORS.say('aborted', {}));
 
   // Nodes share no objects. Without a copy, the caller could still change a message that is on its way.
   let copy: unknown;

@@ -144,7 +144,14 @@ export class Incarnation {
     const stack = described === '' ? {} : { stack: described };
     const { id: node } = this.node;
     return notImplemented
-      ? { kind: 'crash', property: 'not implemented', message: String(text), node, notImplemented: true, ...stack }
+      ? {
+          kind: 'crash',
+          property: 'not implemented',
+          message: String(text),
+          node,
+          notImplemented: true,
+          ...stack,
+        }
       : { ...broken(`no crash/${when}`, { node, error: what }, { kind: 'crash' }), ...stack };
   }
 

@@ -30,7 +30,10 @@ export function withReason<Thrown extends object>(error: Thrown, explain: () => 
 }
 
 /** Makes an error for code under test, whose message is the English of `reason`. */
-export function hostError<Thrown extends Error>(Class: new (message: string) => Thrown, reason: Sentence): Thrown {
+export function hostError<Thrown extends Error>(
+  Class: new (message: string) => Thrown,
+  reason: Sentence,
+): Thrown {
   return withReason(new Class(String(reason)), () => reason);
 }
 

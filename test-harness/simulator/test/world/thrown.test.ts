@@ -4,8 +4,11 @@ import { ViolationError } from '../../src/suite/index.ts';
 import { NODE_ENGINE } from '../../src/node/index.ts';
 import * as thrown from '../../src/world/thrown.ts';
 
-const describeThrown = (error: unknown) => thrown.describeThrown(error, NODE_ENGINE.isProxy);
-const describeRefusal = (error: unknown) => thrown.describeRefusal(error, NODE_ENGINE.isProxy);
+const describeThrown = (error: unknown) => {
+  const described = thrown.describeThrown(error, NODE_ENGINE.isProxy);
+  return { ...described, text: String(described.text) };
+};
+const describeRefusal = (error: unknown) => String(thrown.describeRefusal(error, NODE_ENGINE.isProxy));
 
 /** An object that throws when it is inspected. */
 const trap = (): never => {
@@ -37,6 +40,12 @@ describe('a thrown value is described', () => {
     for (const thrown of [new Proxy({}, TRAPS), behindProxy, madeByProxy])
       expect(describeThrown(thrown).text).toBe('an object');
     expect(describeThrown(withGetter).text).toBe('Error');
+  });
+
+  it('by its message, whatever it gives as its flaw', () => {
+    const flaws = [new Proxy({}, TRAPS), { kind: 'function', what: 'x' }, { kind: 'constructor' }, 7];
+    for (const flaw of flaws)
+      expect(describeThrown(Object.assign(new Error('no'), { flaw })).text).toBe('Error: no');
   });
 
   it('by its message only if it is a copy error', () => {

@@ -10,6 +10,7 @@ export type Tables = Translations['tables'];
 /** The files with English tables, apart from those of the labs. */
 const FILES = {
   store: 'test-harness/simulator/src/explain/store/words.ts',
+  bundler: 'test-harness/runner/src/bundle/words.ts',
   errors: 'test-harness/simulator/src/world/words.ts',
   explain: 'test-harness/simulator/src/explain/words.ts',
   follow: 'test-harness/simulator/src/explain/follow/words.ts',

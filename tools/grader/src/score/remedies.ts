@@ -37,7 +37,9 @@ export function noteOnRemedy(plans: readonly LabPlan[], { target }: Override): T
       ['total', lab.id].includes(target) && dropped.length + awarded.length > 0,
   );
   return isAbove
-    ? [msg`The override of ${describeTarget(target)} stands, so a dropped or awarded test gains this student nothing.`]
+    ? [
+        msg`The override of ${describeTarget(target)} stands, so a dropped or awarded test gains this student nothing.`,
+      ]
     : [];
 }
 

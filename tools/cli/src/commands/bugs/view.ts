@@ -40,7 +40,10 @@ function testsOf(io: Io, { caughtBy }: BugReport): string[][] {
   return caughtBy.map((caught) => {
     const { test, seeds, furtherSeeds, isStated } = caught;
     const further = furtherSeeds === 0 ? '' : ` + ${furtherSeeds}`;
-    const reason = fit(visibleText(localize(io, msg`${labelOf(caught)}: `) + localizeVerdict(io, caught)), room);
+    const reason = fit(
+      visibleText(localize(io, msg`${labelOf(caught)}: `) + localizeVerdict(io, caught)),
+      room,
+    );
     const remark = isStated
       ? reason
       : io.colors.yellow(localize(io, msg`not declared in the bug file: `) + reason);

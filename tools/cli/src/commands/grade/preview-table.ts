@@ -101,11 +101,14 @@ function stateOf(io: Io, row: SubmissionResult): string {
 }
 
 function reasonsOf({ labs, holds = [] }: SubmissionResult): Text[] {
-  const reasons = labs.flatMap(({ lab, reason }) =>
+  // A hold for missing work already says that it's missing.
+  const isHeldAsMissing = holds.some(({ reason }) => reason === 'missing');
+  const explained = labs.filter(({ status }) => !(isHeldAsMissing && status === 'missing'));
+  const reasons = explained.flatMap(({ lab, reason }) =>
     reason === undefined ? [] : [labs.length === 1 ? reason : msg`${lab}: ${firstLine(reason)}`],
   );
   const doubts = holds.flatMap(({ text, advice }) =>
-    labs.some(({ reason }) => String(reason) === String(text)) ? [] : [text, advice],
+    explained.some(({ reason }) => String(reason) === String(text)) ? [] : [text, advice],
   );
   return [...reasons, ...doubts].map(firstLine);
 }

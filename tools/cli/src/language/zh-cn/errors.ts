@@ -29,7 +29,8 @@ export const ERRORS: Translation<typeof ENGLISH> = {
   'flaw/unnamed instance': '{part} 是类的实例，但只有普通数据才能发送或存储',
   'flaw/too deep': '{part} 的嵌套超过了 {limit} 层，或者有循环引用',
   'flaw/too large': '{part} 超过了 {limit} 字节',
-  'flaw/too shared': '{part} 中共享的部分或数组空位太多，复制后会增大到 {growth} 倍以上，字段和元素超过 {limit} 个',
+  'flaw/too shared':
+    '{part} 中共享的部分或数组空位太多，复制后会增大到 {growth} 倍以上，字段和元素超过 {limit} 个',
   'flaw/changing': '{part} 在读取过程中发生了变化',
   part: '{what} 中的 {path}',
   'an object': '对象',

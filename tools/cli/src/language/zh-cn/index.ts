@@ -9,6 +9,7 @@ import primaryBackupAbouts from './abouts/primary-backup.json';
 import raftAbouts from './abouts/raft.json';
 import reshardAbouts from './abouts/reshard.json';
 import shardkvAbouts from './abouts/shardkv.json';
+import { BUNDLER_ERRORS } from './bundler.ts';
 import classLists from './class-lists.json';
 import commands from './commands.json';
 import complaints from './complaints.json';
@@ -77,6 +78,7 @@ import { WORLD } from './world.ts';
 
 /** The sentences about runs, keyed by table name and sentence id. */
 const TABLES = {
+  bundler: BUNDLER_ERRORS,
   dynamo: DYNAMO,
   errors: ERRORS,
   explain: EXPLAIN,

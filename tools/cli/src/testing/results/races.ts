@@ -1,4 +1,4 @@
-import { msg } from '@lockstep/sentences';
+import { joinTexts, msg } from '@lockstep/sentences';
 import {
   checkRaces,
   describeRaceCheck,
@@ -92,7 +92,7 @@ export function showRaceChecks(io: Io, labs: readonly SuiteOutcome[]): void {
   for (const { suite, report } of labs) {
     if (report.raceCheck === undefined) continue;
     const sentences = [describeRaceCheck(report.raceCheck), ...nextStep(report.raceCheck, suite.options)];
-    const text = sentences.map((one) => localize(io, one)).join(' ');
+    const text = localize(io, joinTexts(sentences, ' '));
     io.out(visibleText(labs.length > 1 ? `${suite.lab.id}: ${text}` : text));
   }
 }

@@ -10,7 +10,7 @@ import { CODE_CHANGED } from '../../terminal/interrupt.ts';
 import { localize, type Io } from '../../terminal/io.ts';
 import { Progress } from '../../terminal/progress.ts';
 import { RANDOM } from '../../terminal/seed-option.ts';
-import { msg, pluralize } from '@lockstep/sentences';
+import { joinTexts, msg, pluralize, type Text } from '@lockstep/sentences';
 import { showCauses } from '../explaining/causes.ts';
 import { explainFirst, saveFailures } from '../explaining/failures.ts';
 import { guidedSearch } from './guided-search.ts';
@@ -148,25 +148,20 @@ function showCoverage(io: Io, { lab, loaded }: SuiteRun, probes: readonly Probe[
   // A test that has failed gets few seeds, and that is no gap.
   const clean = probes.filter(({ test, weight, counted }) => weight >= weightOf(test) && counted > 0);
   const counts = clean.map(({ counted }) => counted);
-  const sentences = [localize(io, msg`${lab.id}: ${runs} with new seeds in ${seconds} s.`)];
+  const sentences: Text[] = [msg`${lab.id}: ${runs} with new seeds in ${seconds} s.`];
   if (new Set(counts).size > 1)
     sentences.push(
-      localize(
-        io,
-        msg`${counts.length} tests passed ${Math.min(...counts)} to ${Math.max(...counts)} seeds each.`,
-      ),
+      msg`${counts.length} tests passed ${Math.min(...counts)} to ${Math.max(...counts)} seeds each.`,
     );
   else if (counts.length > 1)
-    sentences.push(
-      localize(io, msg`${counts.length} tests each passed ${pluralize(Math.min(...counts), 'seed')}.`),
-    );
+    sentences.push(msg`${counts.length} tests each passed ${pluralize(Math.min(...counts), 'seed')}.`);
   const { seeds = 0 } = scoringOf(lab);
   const thin = clean.flatMap(({ test, counted }) => (counted < seeds ? test.id : []));
   if (loaded.lab.dialect !== undefined && loaded.source.env?.includes(RACE_VARIABLE) !== true)
-    sentences.push(localize(io, 'Add --race to look for data races too.'));
+    sentences.push('Add --race to look for data races too.');
   if (thin.length > 0)
-    sentences.push(localize(io, msg`These tests had fewer than the grader's ${seeds} seeds: ${some(thin)}`));
-  for (const line of wrap(sentences.join(' '), io.columns)) io.out(line);
+    sentences.push(msg`These tests had fewer than the grader's ${seeds} seeds: ${some(thin)}`);
+  for (const line of wrap(localize(io, joinTexts(sentences, ' ')), io.columns)) io.out(line);
 }
 
 function some(tests: readonly string[]): string {

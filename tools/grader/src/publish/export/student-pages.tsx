@@ -233,7 +233,8 @@ function Missed({ row, test }: { readonly row: SubmissionResult; readonly test: 
       {hasStack && <pre class="stack soft">{visibleLines(stack)}</pre>}
       {local !== undefined && (
         <p class="soft">
-          {translate(msg`${local.purpose}: `)}<code>{local.command}</code>
+          {translate(msg`${local.purpose}: `)}
+          <code>{local.command}</code>
         </p>
       )}
     </div>

@@ -51,7 +51,9 @@ function lostOverrides(row: SubmissionResult, overrides: readonly Override[]): T
       (one) => one.outOf !== undefined || shortPoints(one.points) === shortPoints(points),
     );
     const today = own[0]?.points ?? 'none';
-    return isKept ? [] : msg`the override of ${describeTarget(id)} for ${fullName(row)}: ${shortPoints(points)} → ${today}`;
+    return isKept
+      ? []
+      : msg`the override of ${describeTarget(id)} for ${fullName(row)}: ${shortPoints(points)} → ${today}`;
   });
 }
 
