@@ -3,6 +3,7 @@ import type { Host } from '@lockstep/api';
 import { withPhrase } from '@lockstep/sentences';
 import { readMessage } from '@lockstep/test-harness/trace';
 import { describe, expect, it } from 'vitest';
+import { phraseSchema } from '../../../test-harness/simulator/src/failure/phrase-schema.ts';
 import { runSimulation } from '../../../test-harness/simulator/src/node/index.ts';
 import { describeRpc } from '../../../test-harness/simulator/src/trace/rpc.ts';
 import { toyRun } from '../../../test-harness/simulator/test/world/toy.ts';
@@ -30,13 +31,15 @@ const write =
     host.disk.write({ a: value as number });
 
 /** Runs `act` on n1, which crashes if it fails. Only n2 serves. */
-function run(act: Act, trace = false): ReturnType<typeof runSimulation> {
+function run(act: Act, record = false): ReturnType<typeof runSimulation> {
   const program = (host: Host): Record<string, never> => {
-    if (host.id === 'n2') host.serve(SERVICE);
+    const forward = (hops: number): unknown =>
+      call('n2', hops > 0 ? 'forward' : 'throws', hops - 1, 5000)(host);
+    if (host.id === 'n2') host.serve({ ...SERVICE, forward });
     if (host.id === 'n1') host.clock.after(1, () => void (async () => await act(host))());
     return {};
   };
-  return runSimulation(toyRun(program, (world) => world.sleep(6000), { options: { trace } }));
+  return runSimulation(toyRun(program, (world) => world.sleep(6000), { options: { record } }));
 }
 
 /** Returns the crash that `act` causes, in both languages. */
@@ -109,6 +112,15 @@ describe('an error of the simulator', () => {
     expect(replies.map((reply) => translate(describeRpc(reply), 'zh-CN'))).toContain(
       'exec 回复错误 unknown-method：n2 没有提供 "exec" 方法',
     );
+  });
+
+  it('fits into a failure file after many handlers have passed it on', async () => {
+    const { trace = [] } = await run(call('n2', 'forward', 8, 5000), true);
+    const failed = trace.filter(
+      (event) => event.kind === 'deliver' && readMessage(event)?.reason !== undefined,
+    );
+    expect(failed).toHaveLength(10);
+    expect(failed.filter(({ phrase }) => !phraseSchema.safeParse(phrase).success)).toEqual([]);
   });
 });
 

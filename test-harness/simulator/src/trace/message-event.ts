@@ -1,6 +1,6 @@
 import type { NodeId } from '@lockstep/api';
 import type { Phrase, Sentence } from '@lockstep/sentences';
-import { cut } from './bounded.ts';
+import { cut, cutPhrase } from './bounded.ts';
 import type { TraceEvent } from './event.ts';
 import { endsOf, rpcOf, describeLoss, describeRpc, type Rpc } from './rpc.ts';
 import { say } from './words.ts';
@@ -58,7 +58,10 @@ export function describeMessage(
 ): { readonly text: string; readonly phrase: Phrase } {
   const why = rpc.loss === undefined ? undefined : String(describeLoss(rpc.loss, to));
   const text = textOf(kind, { content: String(sentence), from, to, why });
-  return { text, phrase: { id: sentence.id, values: sentence.values } };
+  // An error that passed through many handlers has a deeply nested reason.
+  const phrase =
+    rpc.reason === undefined ? { id: sentence.id, values: sentence.values } : cutPhrase(sentence);
+  return { text, phrase };
 }
 
 /** Clears a message event's text, which can be rebuilt from its phrase. This halves the size of a trace in transit. */

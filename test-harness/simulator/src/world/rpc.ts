@@ -11,7 +11,7 @@
 import type { RpcErrorCode } from '@lockstep/api';
 import type { Text } from '@lockstep/sentences';
 import { broken } from '../suite/words.ts';
-import { cut, cutPhrase } from '../trace/bounded.ts';
+import { cut } from '../trace/bounded.ts';
 import type { HandledRequest } from '../trace/line-recorder.ts';
 import type { ReceivedFact, RepliedFact } from '../trace/record.ts';
 import type { Rpc } from '../trace/rpc.ts';
@@ -339,7 +339,7 @@ class Reply extends Message {
     if (this.#error === undefined) return { ...head, body };
     const { code, reason } = this.#error;
     const failed = { ...head, error: code, body: cut(String(reason)) };
-    return typeof reason === 'string' ? failed : { ...failed, reason: cutPhrase(reason) };
+    return typeof reason === 'string' ? failed : { ...failed, reason };
   }
 
   override duplicate(): Message {
