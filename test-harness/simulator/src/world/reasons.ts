@@ -2,7 +2,6 @@
 import type { Sentence, Text } from '@lockstep/sentences';
 
 /** Its constructor returns the given object, so a subclass adds its private fields to that object. */
-// oxlint-disable-next-line typescript/no-extraneous-class -- only a constructor can add a private field
 class Existing {
   constructor(object: object) {
     return object;

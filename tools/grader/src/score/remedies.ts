@@ -5,7 +5,7 @@ import type { TestInfo } from '@lockstep/test-harness/runner';
 import type { Override } from '../read/lists/overrides.ts';
 import type { LabPlan } from '../settings/plan.ts';
 import type { Results } from '../formats/results.ts';
-import { describeTarget } from './override-target.ts';
+import { describeTarget } from '../formats/override-target.ts';
 
 /** True unless the test is dropped or awarded. Only then can its runs cost points or trigger a ceiling. */
 export function affectsScore({ dropped = [], awarded = [] }: LabPlan, test: string): boolean {

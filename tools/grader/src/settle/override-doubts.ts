@@ -10,7 +10,7 @@ import type { LabResult } from '../formats/results.ts';
 import { memberNamed } from './members.ts';
 import { isManual, worthOf } from './override-worth.ts';
 import { isOutdated, isUnchanged, type OverrideState } from './situation.ts';
-import { describeTarget } from '../score/override-target.ts';
+import { describeTarget } from '../formats/override-target.ts';
 
 /** Finds the overrides of a lab or of the total whose work has changed, or earns other points, as after an award. */
 export function outdatedOverrides(states: readonly OverrideState[]): Hold[] {

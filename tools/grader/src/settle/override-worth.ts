@@ -8,7 +8,7 @@ import type { Override } from '../read/lists/overrides.ts';
 import { maximumOf, overrideTargets, type LabPlan } from '../settings/plan.ts';
 import type { ManualResult, Results, SubmissionResult, TestResult } from '../formats/results.ts';
 import { affectsScore } from '../score/remedies.ts';
-import { describeTarget } from '../score/override-target.ts';
+import { describeTarget } from '../formats/override-target.ts';
 
 /**
  * Returns the maximum points of a test, an item, a lab or the total. Overrides are measured against this maximum, even

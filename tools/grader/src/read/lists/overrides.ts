@@ -15,7 +15,7 @@ import {
   readTable,
   type Table,
 } from '../../formats/tables.ts';
-import { describeTarget } from '../../score/override-target.ts';
+import { describeTarget } from '../../formats/override-target.ts';
 
 /** Points that a teacher sets by hand. */
 export interface Override {

@@ -10,7 +10,7 @@ import type { SubmissionResult } from '../../formats/results.ts';
 import type { RosterEntry } from '../../formats/roster-entry.ts';
 import { deadlineOf, lateness, timeLate, type Lateness } from '../../time/late.ts';
 import { parseDateTime } from '../../time/date-times.ts';
-import { describeTarget } from '../../score/override-target.ts';
+import { describeTarget } from '../../formats/override-target.ts';
 
 /**
  * Returns a line for each override that is gone or has other points, and for each extension that no longer covers the
