@@ -20,10 +20,10 @@ export function outdatedOverrides(states: readonly OverrideState[]): Hold[] {
     const before = shortPoints((given.earnedPercent * scored.possible) / 100);
     const text =
       given.work === now.work
-        ? msg`The override of ${describeTarget(target)} gives ${points} points. The work earned ${before} then, and earns
-            ${earned} now.`
-        : msg`The override of ${describeTarget(target)} gives ${points} points, but the work has changed since, and earns
-            ${earned}.`;
+        ? msg`The override of ${describeTarget(target)} gives ${points} points. The work earned ${before}
+            then, and earns ${earned} now.`
+        : msg`The override of ${describeTarget(target)} gives ${points} points, but the work has changed
+            since, and earns ${earned}.`;
     const claims = [
       claim('points', 'teacher', `${target} ${points}`),
       claim('points', 'download', now.earnedPercent),
@@ -68,12 +68,14 @@ export function inapplicableOverrides(
     const claims = [claim('points', 'teacher', `${target} ${points}`)];
     const test = own.tests.find(({ id }) => id === target);
     if (test === undefined && own.tests.length > 0) {
-      const text = msg`The override of ${describeTarget(target)} has no effect, because that test doesn't apply to this submission.`;
+      const text = msg`The override of ${describeTarget(target)} has no effect, because that test doesn't
+        apply to this submission.`;
       return { ...hold('unused-override', text), lab: own.lab, claims };
     }
     const most = shortPoints(test?.possible ?? worthOf(plans, target));
     if (isBonus === true || shortPoints(points) <= most) return [];
-    const text = msg`The override of ${describeTarget(target)} gives ${shortPoints(points)} points, but the maximum is ${most}.`;
+    const text = msg`The override of ${describeTarget(target)} gives ${shortPoints(points)} points,
+      but the maximum is ${most}.`;
     return { ...hold('excessive-override', text), lab: own.lab, claims };
   });
 }
