@@ -1,4 +1,4 @@
-import { MessageError, msg } from '@lockstep/sentences';
+import { eitherOf, MessageError, msg } from '@lockstep/sentences';
 import { Redis } from 'ioredis';
 import { messageOf } from '@lockstep/files';
 
@@ -116,8 +116,8 @@ async function requirePersistence(
   const unknown: string[] = [];
   for (const [name, { safe, danger }] of Object.entries(SAFE_SETTINGS)) {
     const value = settings[name];
-    const wanted = safe.join(' or ');
-    if (value === undefined) unknown.push(`${name} to ${wanted}`);
+    const wanted = eitherOf(safe);
+    if (value === undefined) unknown.push(`${name} to ${String(wanted)}`);
     else if (!safe.some((one) => one === value))
       throw new QueueProblem(
         msg`The Redis at ${place} ${danger}, so jobs could be lost. Set ${name} to ${wanted} (it is ${value}).`,

@@ -9,6 +9,7 @@ import primaryBackupAbouts from './abouts/primary-backup.json';
 import raftAbouts from './abouts/raft.json';
 import reshardAbouts from './abouts/reshard.json';
 import shardkvAbouts from './abouts/shardkv.json';
+import { BUNDLER_ERRORS } from './bundler.ts';
 import classLists from './class-lists.json';
 import commands from './commands.json';
 import complaints from './complaints.json';
@@ -17,6 +18,7 @@ import counted from './counted.json';
 import { DYNAMO } from './dynamo.ts';
 import { DYNAMO_EXPLAIN } from './dynamo-explain.ts';
 import { DYNAMO_PICTURE } from './dynamo-picture.ts';
+import { ERRORS } from './errors.ts';
 import { EXPLAIN } from './explain.ts';
 import exported from './exports.json';
 import faults from './faults.json';
@@ -76,7 +78,9 @@ import { WORLD } from './world.ts';
 
 /** The sentences about runs, keyed by table name and sentence id. */
 const TABLES = {
+  bundler: BUNDLER_ERRORS,
   dynamo: DYNAMO,
+  errors: ERRORS,
   explain: EXPLAIN,
   'figure-2': FIGURE_2,
   follow: FOLLOW,

@@ -1,0 +1,42 @@
+import type { Translation } from '@lockstep/sentences';
+import type { ERRORS as ENGLISH } from '../../../../../test-harness/simulator/src/world/words.ts';
+
+/** The errors that the simulator gives to code under test, as a report shows them. */
+export const ERRORS: Translation<typeof ENGLISH> = {
+  'no node': '节点 "{id}" 不存在',
+  'bad id': '节点的 id 必须是字符串，不能是 {given}',
+  'bad timeout': 'timeoutMs 必须是正数，不能是 {given}',
+  'bad signal': 'signal 必须来自 AbortController，不能是 {given}',
+  aborted: 'signal 在调用之前就已中止',
+  cancelled: '调用方取消了调用',
+  'no reply': '没有收到 {node} 对 {method} 的回复',
+  'not serving': '{node} 还没有调用 serve() 提供服务',
+  'no method': '{node} 没有提供 "{method}" 方法',
+  'handler threw': '{node} 上 {method} 的处理函数抛出了 {error}',
+  'bad service': 'serve() 的参数必须是对象，它的方法就是处理函数',
+  'bad scope': '作用域的名称只能包含字母、数字、- 和 _，不能是 {given}',
+  'bad range': 'integer(lo, hi) 需要两个整数，lo <= hi，且相差小于 2^32；实际传入的是 {lo} 和 {hi}',
+  'bad batch': 'write() 的参数必须是从名称到值的对象',
+  'bad callback': 'after() 需要一个回调函数',
+  'bad delay': 'after() 的毫秒数必须是数字',
+  'write failed': '磁盘写入失败，无法确定这批数据是否已写入',
+  muted: 'status() 和 inspect() 只能读取状态，不能使用 Host',
+  'flaw/function': '{part} 是函数，但只有普通数据才能发送或存储',
+  'flaw/symbol': '{part} 是 symbol，但只有普通数据才能发送或存储',
+  'flaw/object': '{part} 不是普通对象，但只有普通数据才能发送或存储',
+  'flaw/iterator': '{part} 是迭代器（请调用它的 toArray），但只有普通数据才能发送或存储',
+  'flaw/instance': '{part} 是 {className} 的实例，但只有普通数据才能发送或存储',
+  'flaw/unnamed instance': '{part} 是类的实例，但只有普通数据才能发送或存储',
+  'flaw/too deep': '{part} 的嵌套超过了 {limit} 层，或者有循环引用',
+  'flaw/too large': '{part} 超过了 {limit} 字节',
+  'flaw/too shared':
+    '{part} 中共享的部分或数组空位太多，复制后会增大到 {growth} 倍以上，字段和元素超过 {limit} 个',
+  'flaw/changing': '{part} 在读取过程中发生了变化',
+  part: '{what} 中的 {path}',
+  'an object': '对象',
+  'of a type': '{type} 类型的值',
+  named: '{name}：{message}',
+  'with inner error': '{outer} [{role}：{inner}]',
+  'with place': '{error} {frame}',
+  threw: '抛出了 {error}',
+};
