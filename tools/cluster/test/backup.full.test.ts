@@ -1,3 +1,4 @@
+import type { Redis } from 'ioredis';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { followCluster, restoreBackup, takeBackup } from '../src/index.ts';
@@ -6,6 +7,15 @@ import { Clusters } from './support/clusters.ts';
 
 const clusters = new Clusters();
 const { folder } = clusters;
+
+/** All transfers compete for one account, so on a busy machine one may time out. It must still be atomic. */
+async function transfer(client: Redis, to: string): Promise<void> {
+  try {
+    await client.multi().decr('account-0').incr(to).exec();
+  } catch (error) {
+    if (!/did not respond in time|was not started/.test((error as Error).message)) throw error;
+  }
+}
 
 test("a cluster starts from another cluster's backup, and keeps its later writes across restarts", async () => {
   const backups = [join(folder, 'first.backup'), join(folder, 'second.backup')] as const;
@@ -35,13 +45,14 @@ test('a backup of a sharded store has all of a transaction or none of it', async
   const { redis, at, stop } = await clusters.start('accounts', size);
   const accounts = Array.from({ length: 6 }, (_, n) => `account-${n}`);
   await redis.mset(...accounts.flatMap((account) => [account, 0]));
+  await redis.multi().decr('account-0').incr('account-1').exec();
   let isOver = false;
   const transfers = accounts.slice(1).map(async (to) => {
     const client = redis.duplicate();
-    while (!isOver) await client.multi().decr('account-0').incr(to).exec();
+    while (!isOver) await transfer(client, to);
     client.disconnect();
   });
-  await redis.multi().decr('account-0').incr('account-1').exec();
+  await transfer(redis, 'account-1');
   const file = join(folder, 'accounts.backup');
   await takeBackup(at, file);
   isOver = true;

@@ -100,9 +100,9 @@ function stateOf(io: Io, row: SubmissionResult): string {
   return colors.red(`${localize(io, status)}${late}`);
 }
 
-function reasonsOf({ labs, holds = [] }: SubmissionResult): Text[] {
-  // A hold for missing work already says that it's missing.
-  const isHeldAsMissing = holds.some(({ reason }) => reason === 'missing');
+function reasonsOf({ labs, holds = [], isAbsent }: SubmissionResult): Text[] {
+  // An absent student's hold already says that the work is missing. An upload's reason names the file that it lacks.
+  const isHeldAsMissing = isAbsent === true && holds.some(({ reason }) => reason === 'missing');
   const explained = labs.filter(({ status }) => !(isHeldAsMissing && status === 'missing'));
   const reasons = explained.flatMap(({ lab, reason }) =>
     reason === undefined ? [] : [labs.length === 1 ? reason : msg`${lab}: ${firstLine(reason)}`],
