@@ -1,8 +1,10 @@
 import { renameSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { shardOf } from '@lockstep/api';
 import type { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
 import { referenceCode, restoreBackup, takeBackup } from '../src/index.ts';
+import { REPLY_WITHIN_MS } from '../src/redis/deadline.ts';
 import { MIB, UsageMeter } from '../src/size/usage.ts';
 import { Clusters } from './support/clusters.ts';
 import { RunningCluster } from './support/running-cluster.ts';
@@ -19,6 +21,8 @@ async function untilAnswered<T>(write: () => Promise<T>): Promise<T> {
       return await write();
     } catch (error) {
       if (!/did not respond in time|was not started/.test((error as Error).message)) throw error;
+      // The write goes on after its timeout. Retries without a pause would pile up behind it.
+      await sleep(REPLY_WITHIN_MS);
     }
   }
 }
