@@ -45,6 +45,7 @@ const EXPECTED = JSON.stringify({
 /** Mistakes in grading.yaml. */
 export const IN_SETTINGS: readonly Stop[] = [
   slip('is not valid YAML', 'grading.yaml', 'seeds: 1', 'seeds: [1'),
+  slip('Unresolved alias', 'grading.yaml', 'seeds: 1', 'seeds: *few'),
   slip('is nested more than', 'grading.yaml', 'seeds: 1', `seeds: ${'['.repeat(102)}`),
   slip('at "seeds"', 'grading.yaml', 'seeds: 1', 'seeds: many'),
   slip('so use only a-z, digits', 'grading.yaml', 'lab3b:', 'lab 3b:'),
