@@ -66,7 +66,7 @@ describe('a MapReduce in Go, without a Raft', () => {
     });
     expect((await lockstep(['grade', 'class'], { cwd })).err).toContain('--lab mapreduce');
     const preview = await lockstep(['grade', 'class', '--lab', 'mapreduce', '--dry-run'], { cwd });
-    expect(preview.out).toMatch(/187 runs to do in Go\. .*\s*$/);
+    expect(preview.out).toMatch(/198 runs to do in Go\. .*\s*$/);
     await lockstep(['new', 'mapreduce', 'class/cy'], { cwd });
     await lockstep(['submit', 'mapreduce', 'mit'], { cwd });
     const archive = readdirSync(cwd).find((name) => /\.(?:zip|tgz|gz)$/.test(name)) ?? '';
