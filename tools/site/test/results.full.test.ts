@@ -116,7 +116,7 @@ test('a failure comes with its type error, its swallowed error and its prints', 
   await tab.text('.type-errors', 'does not exist');
   await tab.text('.results .evidence', 'caught TypeError');
   expect(await tab.text('.results', 'What some of your lines did')).toMatch(
-    /skipped .*voteGranted.*raft\.ts:\d+/,
+    /found this condition false: .*voteGranted.*raft\.ts:\d+/,
   );
   await tab.text('.results .prints', '<b>asked</b>');
 });
