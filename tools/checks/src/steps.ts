@@ -25,13 +25,13 @@ export function checkSiteText(name: string, document: string): string[] {
   });
 }
 
-/** Checks the English handouts and the course's pages. */
+/** Checks the English handouts and the documents that the site shows with them. */
 export async function checkHandouts(root: string): Promise<string[]> {
   const handouts = (await discoverLabs()).map(({ folder, firstSteps, parts }) => ({
     path: join(folder, 'README.md'),
     parts: firstSteps === undefined ? parts : [firstSteps, ...parts],
   }));
-  const pages = ['course', 'short-course'].map((name) => ({
+  const pages = ['course', 'short-course', 'language'].map((name) => ({
     path: join(root, `docs/${name}.md`),
     parts: [],
   }));

@@ -36,7 +36,7 @@ export const REFUSALS = sentences('refused', {
     "Use `performance.now` or `console.time`, which follow the node's clock",
   ],
   console: [
-    "`{name}` isn't available in a solution, because a node has no terminal or inspector. ",
+    "`{name}` isn't available in a solution, because a node has no output streams or inspector. ",
     "Use `console.log`, which writes to the run's timeline",
   ],
   timer: [

@@ -18,7 +18,7 @@ export const REFUSALS: Translation<typeof ENGLISH> = {
   profiling:
     '解答中不能使用 `{name}`，因为它测量的是真实的机器。请使用 `performance.now` 或 `console.time`，它们跟随节点的时钟',
   console:
-    '解答中不能使用 `{name}`，因为节点没有终端，也没有调试器。请使用 `console.log`，它会写入运行的时间线',
+    '解答中不能使用 `{name}`，因为节点没有输出流，也没有调试器。请使用 `console.log`，它会写入运行的时间线',
   timer:
     '解答中不能使用 `{name}`，因为定时器和浏览器中一样，是一个数字。要重启定时器，请清除它再设置一个新的。定时器不需要 `unref`',
   temporal: '解答中不能使用 `{name}`，因为它的历法和时区因机器而异。请使用 `host.clock.now()` 或 `Date`',
