@@ -15,7 +15,7 @@ const SNAPSHOT_WRITES = 200;
 /** MIT's test of deletion makes this many Gets before it measures. */
 const GETS_AFTER_MOVE = 300;
 /** How much of a snapshot may remain once half of the data has moved. */
-const MAX_PERCENT = 85;
+export const MAX_PERCENT = 85;
 
 /** What a write would be in a store without versions. */
 export type PlainWrite = 'put' | 'append';

@@ -6,11 +6,10 @@ import { upTo } from '../src/names.ts';
 import { say } from '../src/words.ts';
 import { QUIET_MS } from '../src/workload.ts';
 import { beginDuringOutage } from './shared/faults.ts';
+import { RESUME_MS } from './shared/limits.ts';
 import { reboot, withStore, type ShardTest, type Stage } from './shared/test.ts';
 
 const clients = ['admin', 'c1', 'ctl1', 'ctl2'];
-/** MIT gives a change 2 s once its group is back. */
-const RESUME_MS = 2000;
 /** An election that takes longer was unlucky, so the rest of it doesn't count. */
 const ELECTION_MS = 700;
 const LONG_OUTAGE_MS = 8000;

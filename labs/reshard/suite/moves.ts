@@ -4,11 +4,11 @@ import { Controller } from '../src/controller.ts';
 import { upTo } from '../src/names.ts';
 import { broken } from '../src/words.ts';
 import { overtakeWrite } from './shared/faults.ts';
+import { GET_MS } from './shared/limits.ts';
 import { withStore, type ShardTest, type Stage } from './shared/test.ts';
 
 /** MIT demands 100 Gets in 4 s, but looks at the clock only after about every twentieth. */
 const GETS = 80;
-const GET_MS = 50;
 
 async function comeAndGo({ admin, load }: Stage): Promise<void> {
   await load.during(

@@ -7,6 +7,13 @@ import { MAX_LOG_BYTES } from '../../src/settings.ts';
 export const LOG_FACTOR = 8;
 /** The calls per second of an idle server, without Raft's. */
 export const IDLE_CALLS = 60;
+/** The average time of a get on a shard that isn't moving. */
+export const GET_MS = 50;
+/** MIT gives a change 2 s once its group is back. */
+export const RESUME_MS = 2000;
+
+export { STALL_MS } from '../../src/cluster.ts';
+export { MAX_PERCENT } from '../../src/workload.ts';
 
 const LOG_BOUND = 'bytes of Raft state on disk';
 const IDLE_BOUND = 'calls per second by an idle server';
