@@ -1,3 +1,4 @@
+import { ARCHIVE_START } from '@lockstep/handouts/archive';
 import { discoverLabs, REPO_ROOT } from '@lockstep/runner';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -34,10 +35,15 @@ async function hashesInTerminal(folder: string, lab: string, impl: string): Prom
   return Object.fromEntries(tests.map(({ id, runs }) => [id, runs[0]?.traceHash]));
 }
 
+/** Returns the bytes of a zip archive, without the date in each file's local and central header. */
+function withoutDates(archive: Buffer): string {
+  return archive.toString('latin1').replace(/(?<=PK\x03\x04[^]{8}|PK\x01\x02[^]{10})[^]{2}/g, '');
+}
+
 const testOfDownload = testWithFirefox();
 
 testOfDownload(
-  'the download is the archive that `submit` makes, and has the same hashes on the command line',
+  'the download is the archive that `submit` makes but for its dates, and has the same hashes on the command line',
   async ({ open, folder }) => {
     const submitted = join(folder, 'raft-submission.zip');
     const [tab] = await Promise.all([
@@ -48,7 +54,9 @@ testOfDownload(
     await tab.click('Cancel');
     expect(await tab.run('*')).toContain(' passed, 0 failed');
     const download = await tab.download('Download');
-    expect(download.equals(readFileSync(submitted))).toBe(true);
+    expect(withoutDates(download)).toBe(withoutDates(readFileSync(submitted)));
+    // Otherwise `lockstep submit` would replace the download, which has the same name.
+    expect(download.toString('latin1')).not.toMatch(ARCHIVE_START);
     writeFileSync(join(folder, 'download.zip'), download);
     expect(await tab.hashes()).toEqual(await hashesInTerminal(folder, 'raft', 'download.zip'));
   },
