@@ -269,6 +269,7 @@ describe('a course', () => {
       'lab-page',
       'lab-raft',
       'playground-kv',
+      'playground-page',
       'playground-raft',
     ]);
 

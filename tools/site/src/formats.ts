@@ -148,7 +148,7 @@ export interface Catalogue {
   readonly labs: readonly LabSummary[];
   readonly demos: readonly ShownRun[];
   readonly stops?: readonly CourseStop[];
-  /** The page's translated texts, keyed by the English text. */
+  /** The page's translated texts, keyed by the English text. See also {@link PLAYGROUND_WORDS_ASSET}. */
   readonly words: Readonly<Record<string, string>>;
 }
 
@@ -284,6 +284,12 @@ export const SOLUTION_FOLDER = '.solution';
 
 /** The name of the asset with the sources of the modules that a solution may import. */
 export const MODULES_ASSET = 'modules.json';
+
+/** The name of a language's asset with the translations for playgrounds, which the front page doesn't need. */
+export const PLAYGROUND_WORDS_ASSET = 'playground-words.json';
+
+/** The name of both the demo and the challenge of Raft that the front page plays. */
+export const FAMOUS_FAILURE = 'two-leaders';
 
 /** An anchor of the page with a lab's limits, whatever its title. */
 export const LIMITS_ANCHOR = 'limits-page';

@@ -11,6 +11,7 @@ for (const language of ['en', 'zh-CN'])
     // The service worker would download the whole site.
     site.files.delete('service-worker.js');
     await (await open(`?lang=${language}`)).page.waitForSelector('.famous .packet');
+    expect(site.requests).toContain('index.html');
     const sizes = site.requests.map((path) => Buffer.byteLength(site.files.get(path) ?? ''));
     expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(300_000);
   });

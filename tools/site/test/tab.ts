@@ -46,7 +46,9 @@ export async function host(folder: string) {
   const files = new Map(paths.map((path) => [path, readFileSync(join(folder, path), 'utf8')]));
   const server = await serveSite(files, 0, '/course/2027/');
   const requests: string[] = [];
-  server.on('request', ({ url = '' }) => requests.push(url.replace('/course/2027/', '') || 'index.html'));
+  server.on('request', ({ url = '' }) =>
+    requests.push(url.replace(/^\/course\/2027\/|\?.*/g, '') || 'index.html'),
+  );
   const close = () => server.close().closeAllConnections();
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/course/2027/`,

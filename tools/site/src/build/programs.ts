@@ -22,6 +22,7 @@ export const SITE_PROGRAMS: Readonly<Record<string, Program>> = {
   // A course's edition takes any name that starts with "lab-" for a lab's program, and may leave it out.
   'lab-page.js': script('workbench', 'page/lab/main.tsx', { format: 'esm' }),
   'lesson-page.js': script('lesson', 'page/lesson/main.tsx', { format: 'esm' }),
+  'playground-page.js': script('playground', 'page/playground/main.tsx', { format: 'esm' }),
   'editor.js': script('editor', 'page/editor.ts', { format: 'esm' }),
   'file-formats.js': script('file-formats', 'page/file-formats.ts', { format: 'esm' }),
   'viewer.js': script('viewer', 'page/viewer.ts'),

@@ -10,7 +10,7 @@ import { LabCard, ProgressBar } from './home/lab-card.tsx';
 import { labsInOrder, offeredLabs } from './home/lab-order.ts';
 import { Method } from './home/method.tsx';
 import { hasOwnLesson } from './lesson/link.ts';
-import { ChallengeName } from './playground/page.tsx';
+import { ChallengeName } from './playground/challenge-name.tsx';
 import { startsWithKvIntro, labProgressOf, useProgressOf } from './progress.ts';
 import { QuestionsLink } from './questions.tsx';
 import { RunDialog } from './reading.tsx';

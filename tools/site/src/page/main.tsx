@@ -11,7 +11,6 @@ import { Home } from './home.tsx';
 import { hasLesson } from './lesson/link.ts';
 import { Licenses } from './licenses.tsx';
 import { LazyPage } from './lazy-page.tsx';
-import { PlaygroundPage } from './playground/page.tsx';
 import { Questions, QuestionsLink } from './questions.tsx';
 import { HandoutPage, RunDialog } from './reading.tsx';
 import { Waiting } from './run-pane.tsx';
@@ -68,8 +67,7 @@ function App(): VNode {
 
 /** Routes are in the URL's fragment, so any static server can host the site at any path. */
 function Route({ hash, file }: { readonly hash: string; readonly file: File | undefined }): VNode {
-  const site = useSite();
-  const { labs, stops = [] } = site;
+  const { labs, stops = [] } = useSite();
   const [, page, ...path] = hash.split('/').map((piece) => new URLSearchParams(`x=${piece}`).get('x') ?? '');
   const [name] = path;
   const named = labs.find(({ id }) => id === name);
@@ -85,7 +83,7 @@ function Route({ hash, file }: { readonly hash: string; readonly file: File | un
         key={`${page}/${lab.id}/${question}`}
         name="lab-page.js"
         place={anchor}
-        show={(module, root) => module.showLab(root, site, { lab, anchor, isStop, question })}
+        show={(module, root, site) => module.showLab(root, site, { lab, anchor, isStop, question })}
         close={(module, root) => module.closeLab(root)}
       />
     );
@@ -96,7 +94,7 @@ function Route({ hash, file }: { readonly hash: string; readonly file: File | un
         key={page}
         name="lesson-page.js"
         place={hash}
-        show={(module, root) => module.show(root, site, lesson, anchor)}
+        show={(module, root, site) => module.show(root, site, lesson, anchor)}
         close={(module, root) => module.close(root)}
       />
     );
@@ -104,7 +102,16 @@ function Route({ hash, file }: { readonly hash: string; readonly file: File | un
     return <DocumentPage key={page} name={page} anchor={name} />;
   if (page === QUESTIONS) return <Questions />;
   if (page === 'licenses') return <Licenses />;
-  if (page === 'playground') return <PlaygroundPage path={path} />;
+  if (page === 'playground')
+    return (
+      <LazyPage<typeof import('./playground/main.tsx')>
+        key={page}
+        name="playground-page.js"
+        place={hash}
+        show={(module, root, site) => module.show(root, site, path)}
+        close={(module, root) => module.close(root)}
+      />
+    );
   if (page === 'run') return <SharedPage key={hash} source={hash} />;
   if (page === 'file' && file !== undefined) return <SharedPage key={file} source={file} />;
   return <Home failure={page === 'failure' ? name : undefined} />;

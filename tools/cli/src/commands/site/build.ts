@@ -42,16 +42,13 @@ export async function buildSite(ids: readonly string[], hasSolutions: boolean): 
   const playgrounds = playgroundsOf(labs);
   for (const { lab, guide, recordings } of playgrounds) {
     data.set(playgroundAsset(lab), guide);
-    // The catalogue has the recordings' translations.
+    // `textsIn` translates the recordings' phrases.
     for (const [id, run] of Object.entries(recordings))
       data.set(playgroundAsset(lab, id), { ...run, phrases: [] });
     for (const { bug } of guide.challenges) if (bug !== undefined) shown.needBug(lab, bug);
   }
-  const phrases = playgrounds.flatMap(({ recordings }) =>
-    Object.values(recordings).flatMap((run) => run.phrases),
-  );
   for (const language of LANGUAGES)
-    for (const [name, content] of textsIn(language, labs, shown, help, phrases, hasSolutions))
+    for (const [name, content] of textsIn(language, labs, shown, help, playgrounds, hasSolutions))
       data.set(`${language}/${name}`, content);
   for (const [name, content] of await lessonFiles(all, labs)) data.set(name, content);
   for (const { id } of hasSolutions ? labs.filter(hasReference) : [])

@@ -1,9 +1,18 @@
 import { workedSteps } from '@lockstep/handouts/worked-solution';
-import { readStops, renderDocument, renderHandout, stopContent, type Setting } from '@lockstep/site';
+import {
+  readStops,
+  renderDocument,
+  renderHandout,
+  stopContent,
+  type Playground,
+  type Setting,
+} from '@lockstep/site';
 import { readDocument, renderText } from '@lockstep/site/build/markdown';
 import { API_FOLDER } from '@lockstep/handouts/files';
 import { QUESTIONS, SHORT_COURSE } from '@lockstep/handouts/course';
 import {
+  FAMOUS_FAILURE,
+  PLAYGROUND_WORDS_ASSET,
   stopId,
   type Catalogue,
   type Document,
@@ -14,7 +23,6 @@ import {
   type Types,
 } from '@lockstep/site/formats';
 import { type LabInfo } from '@lockstep/test-harness/runner';
-import type { PhraseOfText } from '@lockstep/test-harness/trace';
 import { readFileSync } from 'node:fs';
 import { summarize } from '../../labs/assignments.ts';
 import { scoringOf } from '../../labs/course-scoring.ts';
@@ -40,7 +48,7 @@ import type { ShownRuns } from './shown-runs.ts';
  * Returns the site's texts in one language, keyed by file name.
  *
  * @param help the site's lists of mistakes and its solutions, by asset name.
- * @param phrases the texts of the playgrounds' recordings.
+ * @param playgrounds have guides and recordings to translate.
  * @param hasSolutions includes the worked steps that this edition has, and the short course, which starts from them.
  */
 export function textsIn(
@@ -48,7 +56,7 @@ export function textsIn(
   labs: readonly LabInfo[],
   shown: ShownRuns,
   help: ReadonlyMap<string, unknown> = new Map(),
-  phrases: readonly PhraseOfText[] = [],
+  playgrounds: readonly Playground[] = [],
   hasSolutions = true,
 ): Map<string, object> {
   const io = localizerFor(language);
@@ -82,6 +90,7 @@ export function textsIn(
   };
   const contents = new Map(labs.map((lab) => [lab.id, contentOf(lab)]));
   const stops = hasSolutions ? stopsOf(language, labs, contents, settingOf) : [];
+  const { front, rest } = splitWords(language, playgrounds);
   const catalogue: Catalogue = {
     labs: labs.map((lab) => ({
       id: lab.id,
@@ -98,14 +107,48 @@ export function textsIn(
     })),
     demos: shown.demos(translate),
     stops: stops.flatMap(([, { stop }]) => stop ?? []),
-    words: language === 'en' ? {} : { ...wordsOf(io, phrases), ...io.page?.words, ...siteWords(language) },
+    words: front,
   };
   return new Map<string, object>([
     ['catalogue.json', catalogue],
+    ...(language === 'en' ? [] : [[PLAYGROUND_WORDS_ASSET, rest] as const]),
     ['types.json', editorTypes(io)],
     ...documents.map(({ name, path }) => [`${name}.json`, renderPage(name, path, settingOf(name))] as const),
     ...[...contents, ...stops].map(([id, content]) => [`${id}.json`, content] as const),
   ]);
+}
+
+/** Separates the translations that the front page may need from those of the playgrounds that it doesn't show. */
+function splitWords(
+  language: Language,
+  playgrounds: readonly Playground[],
+): Record<'front' | 'rest', Catalogue['words']> {
+  if (language === 'en') return { front: {}, rest: {} };
+  const io = localizerFor(language);
+  const famous = playgrounds.find(({ lab }) => lab === 'raft')?.recordings[FAMOUS_FAILURE];
+  const phrases = playgrounds.flatMap(({ recordings }) =>
+    Object.values(recordings).flatMap((run) => run.phrases),
+  );
+  // A guide's short names may also be texts of the page, so only its sentences move.
+  const sentences = new Set(
+    playgrounds.flatMap(({ lab, guide: { about, needs, glossary, challenges } }) =>
+      lab === 'raft'
+        ? []
+        : [
+            about,
+            needs,
+            ...glossary,
+            ...challenges.flatMap(({ goal, hint, lesson }) => [goal, hint, lesson]),
+          ],
+    ),
+  );
+  const { front = [], rest = [] } = Object.groupBy(Object.entries(siteWords(language)), ([text]) =>
+    sentences.has(text) ? 'rest' : 'front',
+  );
+  return {
+    front: { ...wordsOf(io, famous?.phrases ?? []), ...io.page?.words, ...Object.fromEntries(front) },
+    rest: { ...wordsOf(io, phrases), ...Object.fromEntries(rest) },
+  };
 }
 
 function editorTypes(io: Localizer): Types {

@@ -2,6 +2,7 @@ import { FilmIndex } from '@lockstep/viewer/page/system';
 import { say } from '@lockstep/viewer/page/words';
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { FAMOUS_FAILURE } from '../../formats.ts';
 import { playgroundAsset, type Guide } from '../../playground/guide.ts';
 import { linesOf } from '../../playground/lines.ts';
 import type { PlaygroundRun } from '../../playground/take.ts';
@@ -12,20 +13,17 @@ import { isMotionReduced, usePlayback } from '../playground/playback.ts';
 import { Stage } from '../playground/stage.tsx';
 import { Waiting } from '../run-pane.tsx';
 
-/** The name of both the demo and the challenge. */
-const NAME = 'two-leaders';
-
 /** A famous failure in motion. It's a recording, so the front page needs neither the simulator nor a Raft. */
 export function FamousFailure(): VNode {
   const { value, error } = useLoaded(
     () =>
       Promise.all([
         loadJson<Guide>(playgroundAsset('raft')),
-        loadJson<PlaygroundRun>(playgroundAsset('raft', NAME)),
+        loadJson<PlaygroundRun>(playgroundAsset('raft', FAMOUS_FAILURE)),
       ]),
     [],
   );
-  const hasDemo = useSite().demos.some(({ name }) => name === NAME);
+  const hasDemo = useSite().demos.some(({ name }) => name === FAMOUS_FAILURE);
   return (
     <section class="famous">
       <header>
@@ -40,8 +38,8 @@ export function FamousFailure(): VNode {
         </div>
       )}
       <footer>
-        {hasDemo && <a href={`#/failure/${NAME}`}>{say('See how a test explains it')} →</a>}
-        <a href={`#/playground/${NAME}`}>{say('Open it in the playground')} →</a>
+        {hasDemo && <a href={`#/failure/${FAMOUS_FAILURE}`}>{say('See how a test explains it')} →</a>}
+        <a href={`#/playground/${FAMOUS_FAILURE}`}>{say('Open it in the playground')} →</a>
       </footer>
     </section>
   );

@@ -10,6 +10,7 @@ import { useLoaded, useSite } from '../context.ts';
 import { hasLesson } from '../lesson/link.ts';
 import { Waiting } from '../run-pane.tsx';
 import { WORKSPACES } from '../work.ts';
+import { ChallengeName } from './challenge-name.tsx';
 import type { Setup } from './game.ts';
 import { LivePlayer, RecordedPlayer } from './players.tsx';
 import { isSolved, saveSolved } from './solved.ts';
@@ -263,26 +264,5 @@ function Challenges(current: Place): VNode {
         </a>
       ))}
     </nav>
-  );
-}
-
-/** A challenge's title, after its number or a tick. */
-export function ChallengeName(props: {
-  readonly lab: string;
-  readonly challenge: Challenge;
-  readonly number: number;
-}): VNode {
-  const { lab, challenge, number } = props;
-  return (
-    <>
-      {isSolved(lab, challenge.id) ? (
-        <span class="badge ticked" role="img" aria-label={say('Solved')}>
-          ✓
-        </span>
-      ) : (
-        <span class="badge">{number}</span>
-      )}
-      {say(challenge.title)}
-    </>
   );
 }
