@@ -1,7 +1,8 @@
+import type { NodeId } from '@lockstep/api';
 import { painterOf, type Offers } from '@lockstep/lab-shardkv/picture';
 import { Shards } from '@lockstep/lab-shardkv/picture/shards';
 import { say as sayShared } from '@lockstep/lab-shardkv/picture/words';
-import type { Fact, Painter, Piece, Scene } from '@lockstep/test-harness/explain';
+import { wires, type Fact, type Painter, type Piece, type Scene } from '@lockstep/test-harness/explain';
 import { rolesOf } from '../src/roles.ts';
 import type { ReshardObservation } from '../src/seen.ts';
 import { adopt, beginChange } from './changes.ts';
@@ -10,12 +11,24 @@ import { say } from './words.ts';
 /** The key that a player reads and writes. Its shard moves when group 2 joins. */
 const KEY = 's';
 
-/** The sharded store's picture, with the store for configurations below the controllers. */
+/** The sharded store's picture, with the store for configurations near the controllers. */
 export function picture(scene: Scene): Painter<ReshardObservation> {
   const shards = new Shards(scene, { ...rolesOf(scene.nodes), otherControllers: [], administrators: [] });
   const painter = painterOf(scene, shards, offersOf(scene, shards));
   const [id = ''] = scene.servers;
-  const store = { kind: 'machine', id, x: painter.width / 2, y: 124, radius: 18, tone: 'plain' } as const;
+  // The store and its configuration must cover neither the playground's links nor a failure's groups.
+  const place = scene.isPlayed ? { x: 130, y: 52 } : { x: painter.width / 2 + 42, y: 124 };
+  const store = { kind: 'machine', id, ...place, radius: 18, tone: 'plain' } as const;
+
+  /** Former leaders keep their links, so that a player can still repair them. */
+  const leaders = new Set<NodeId>();
+
+  /** Only leaders serve requests, and links to all servers would be too close together for their scissors. */
+  function links(): Piece[] {
+    const { controllers, clients, groups } = shards.topology;
+    const linked = groups.flatMap(({ servers }) => servers).filter((node) => leaders.has(node));
+    return scene.isPlayed ? [...wires(controllers, [id, ...linked]), ...wires(clients, linked)] : [];
+  }
 
   function see(fact: Fact<ReshardObservation>): boolean {
     // The other lab's painter would look for configurations in the groups' logs.
@@ -42,8 +55,12 @@ export function picture(scene: Scene): Painter<ReshardObservation> {
 
   return {
     ...painter,
-    see,
-    draw: () => [...painter.draw().map((piece) => adapt(piece, shards, store)), store],
+    see(fact) {
+      const hasChanged = see(fact);
+      for (const node of shards.leaders) leaders.add(node);
+      return hasChanged;
+    },
+    draw: () => [...links(), ...painter.draw().map((piece) => adapt(piece, shards, store)), store],
   };
 }
 
