@@ -99,7 +99,7 @@ export class Audit {
   #checkGrade(one: Settled, { points, late }: SubmissionResult, now: number): void {
     const { term, assignment, work, upload } = one;
     const { inResults } = truthOf(one, upload, now);
-    const open = this.#openDecision(one);
+    const open = this.#openDecision(one, now);
     if (open !== undefined)
       throw new Fault('undecided grade', `${about(one, now)} has ${points}, but ${open}.`);
     if (points !== inResults)
@@ -124,10 +124,15 @@ export class Audit {
   }
 
   /** Says which decision the guide leaves to the teacher here. */
-  #openDecision({ work, upload }: Settled): string | undefined {
+  #openDecision(one: Settled, now: number): string | undefined {
+    const { work, upload } = one;
     if (this.#overridden.has(work)) {
       const isForOtherWork = this.#overridden.get(work) !== this.graded.get(work);
-      return isForOtherWork ? 'the override was for other work' : undefined;
+      // If the new work earns what the override gives, both decisions lead to the same grade.
+      const earned = truthOf({ ...one, work: { ...work, override: undefined } }, upload, now).inResults;
+      return isForOtherWork && earned !== work.override?.points
+        ? 'the override was for other work'
+        : undefined;
     }
     if (upload === undefined && !this.#folder.confirmed.has(work)) return 'nobody confirmed the missing work';
     if (upload?.quality === 'broken' && this.hadPoints.has(work)) return 'a broken upload replaced points';

@@ -41,6 +41,8 @@ const RARE = {
   21238: 'an override without work, for which the platform lists a late time',
   21483: 'the list is from before the zone was corrected',
   21985: 'a late newcomer has a standing extension, but the class list is old',
+  30038: 'work arrives that earns just what its override gives',
+  30170: 'only an old worksheet has a student, who then returns with a broken upload',
   3650: 'a broken upload follows a reopened attempt',
 };
 

@@ -4,6 +4,7 @@ import { acceptedReasons } from './accept.ts';
 import type { SubmissionResult } from '../formats/results.ts';
 import { listedBefore, recordUpload, type ListedUploadTimes } from '../reconcile/listed-upload.ts';
 import { keysOfRow } from '../formats/row-names.ts';
+import { isSamePerson } from '../read/lists/term-days.ts';
 import { parseExtension } from '../time/date-times.ts';
 import { hasCode, hasReportedTime, shiftOf } from './download-doubts.ts';
 import { workOf } from './situation.ts';
@@ -136,13 +137,17 @@ export class ClassSettler {
     return members.length > 0 && members.every(({ keys }) => keys.isDisjointFrom(own));
   }
 
-  /** Work that matched no student had a row of its own, but overrides and acceptances were in its student's row. */
+  /**
+   * Work that matched no student had a row of its own, but overrides and acceptances were in its student's row.
+   * A student's id depends on which lists have them today, so the email may be all that two rows share.
+   */
   #earlierRow(name: string, { students }: Identity): SubmissionResult | undefined {
-    const isTheirs = (row: SubmissionResult): boolean =>
-      students.some(({ id }) => row.students?.some((one) => one.id === id));
+    const rowsWith = (isSame: typeof isSamePerson): SubmissionResult[] =>
+      this.#earlier.filter((row) => row.students?.some((one) => students.some((own) => isSame(one, own))));
+    const byId = rowsWith((one, other) => one.id === other.id);
+    const theirs = byId.length > 0 ? byId : rowsWith(isSamePerson);
     const named = this.#earlier.find((row) => row.name === name);
-    if (named !== undefined && isTheirs(named)) return named;
-    return this.#earlier.find(isTheirs) ?? named;
+    return named !== undefined && theirs.includes(named) ? named : (theirs[0] ?? named);
   }
 }
 
