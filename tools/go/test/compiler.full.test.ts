@@ -92,7 +92,7 @@ describe('the compiler', () => {
       [`vendor/example.org/clock/${name}`]:
         'package clock\nimport _ "unsafe"\n//go:linkname now runtime.nanotime\nfunc now() int64\n',
     });
-    expect(outcome).toMatchObject(expected);
+    expect(englishOutcome(outcome)).toMatchObject(expected);
   });
 
   const TESTER = { 'raft1/test.go': 'package raft\nimport "testing"\ntype Test struct{ t *testing.T }\n' };

@@ -169,15 +169,14 @@ function refusalOf(error: unknown, files: Files, packages: readonly string[]): R
   if (!(error instanceof UnbuildableError)) throw error;
   if (error instanceof UnsupportedFeatureError)
     return { ok: false, code: 'refused-file', message: error.text };
-  const doubt = reasonToDoubtErrors(error.message, files);
   const draft = describeDraft(files, packages);
-  if (draft !== undefined && (doubt !== undefined || error instanceof IncompleteSubmissionError))
-    return { ok: false, code: 'refused-file', message: draft };
-  if (doubt !== undefined)
-    return { ok: false, code: 'refused-file', message: joinTexts([error.text, doubt], '\n') };
-  return {
-    ok: false,
-    code: error instanceof IncompleteSubmissionError ? 'refused-import' : 'syntax',
-    message: error.text,
-  };
+  if (error instanceof IncompleteSubmissionError)
+    return {
+      ok: false,
+      code: draft === undefined ? 'refused-import' : 'refused-file',
+      message: draft ?? error.text,
+    };
+  const doubt = reasonToDoubtErrors(error.message, files);
+  if (doubt === undefined) return { ok: false, code: 'syntax', message: error.text };
+  return { ok: false, code: 'refused-file', message: draft ?? joinTexts([error.text, doubt], '\n') };
 }
