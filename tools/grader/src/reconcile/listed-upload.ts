@@ -12,26 +12,20 @@ type ListedUpload = NonNullable<SubmissionResult['listedUpload']>;
 /** What today's lists say about an upload. */
 export type ListedUploadTimes = Pick<ListedUpload, 'at' | 'extendedTo'>;
 
-/**
- * Returns the record for an upload whose time is listed today.
- *
- * @param hasOtherCode true if the last grading built other code.
- */
+/** Returns the record for an upload whose time is listed today. */
 export function recordUpload(
   listed: ListedUploadTimes,
   { upload }: Submission,
   earlier: SubmissionResult | undefined,
-  hasOtherCode: boolean,
 ): ListedUpload | undefined {
   const before = earlier?.listedUpload;
   // A correction is as late as the upload that it corrects.
   if (upload === undefined) return before && { ...withoutTime(before, listed), ...listed };
 
   const wasAwaited = earlier?.holds?.some(({ reason }) => reason === 'outdated-download') === true;
-  if (wasAwaited || (before?.at ?? earlier?.handedInAt) !== listed.at) return { ...upload, ...listed };
+  if (wasAwaited || before?.at !== listed.at) return { ...upload, ...listed };
 
-  // Results of earlier releases have no record, so only the code can be compared.
-  const { files, download }: typeof upload = before ?? (hasOtherCode ? { files: [] } : upload);
+  const { files, download } = before;
   // Renaming or deleting a file adds no work, and only the teacher changes a download once it's unpacked.
   const added = upload.files.filter((file) => !files.includes(file));
   if (added.length === 0 || (download !== undefined && download === upload.download))

@@ -6,8 +6,8 @@ import { listedBefore, recordUpload, type ListedUploadTimes } from '../reconcile
 import { keysOfRow } from '../formats/row-names.ts';
 import { isSamePerson } from '../read/lists/term-days.ts';
 import { parseExtension } from '../time/date-times.ts';
-import { hasCode, hasReportedTime, shiftOf } from './download-doubts.ts';
-import { workOf } from './situation.ts';
+import { hasReportedTime, shiftOf } from './download-doubts.ts';
+import { withUploadRecord } from '../migrations/listed-upload.ts';
 import { anyPolicy, handedInMs } from '../reconcile/handed-in.ts';
 import { settle } from './settle.ts';
 import type { SubmissionMetadata } from './settlement.ts';
@@ -66,16 +66,13 @@ export class ClassSettler {
     const today = this.#listed(submission, identity);
     const isKept = today === undefined && isForgotten && earlier !== undefined && !hasDoubtfulTime(earlier);
     const kept = isKept ? listedBefore(submission, earlier) : undefined;
-    const hasOtherCode =
-      earlier !== undefined &&
-      hasCode(earlier) &&
-      workOf({ ...earlier, labs: graded.labs }) !== workOf(earlier);
+    const recorded = earlier && withUploadRecord(earlier, graded.labs);
     return this.#settle(graded, identity, {
       ...submission,
       ...origin,
       ...(kept && { handedInAt: kept.at }),
       ...(kept?.extendedTo && { extendedTo: kept.extendedTo }),
-      ...(today && { listedUpload: recordUpload(today, submission, earlier, hasOtherCode) }),
+      ...(today && { listedUpload: recordUpload(today, submission, recorded) }),
       notes: [...(submission.notes ?? []), ...noticed.notes],
       routineNotes: [...(submission.routineNotes ?? []), ...noticed.routineNotes],
       committedMs: anyPolicy(this.#grading) && lastCommitMs(submission),
