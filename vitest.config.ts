@@ -239,7 +239,8 @@ export default defineConfig(({ mode }) => ({
     sequence: { sequencer: LongestFirst },
     testTimeout: STUCK_MS,
     hookTimeout: STUCK_MS,
-    expect: { poll: { timeout: STUCK_MS } },
+    // A poll must give up before its test does, or the failure wouldn't show the last value.
+    expect: { poll: { timeout: STUCK_MS / 2 } },
     exclude: excluded,
     tags: [
       { name: 'ci', description: 'Too slow for `npm test`.', skip: !ci },
