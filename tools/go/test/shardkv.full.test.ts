@@ -175,14 +175,14 @@ describe('a sharded store of 2025', () => {
   it("that turns a clerk away is reported with a stuck goroutine, but no group's idle loop", async () => {
     const edits: Edit[] = [
       ['winner := c.read("next")', 'winner := wanted', CONTROLLER],
-      ['go r.tick()', 'go r.tick()\nif me == 0 {\ngo func() { <-make(chan int) }()\n}'],
+      ['go r.tick()', 'go r.tick()\nif me == 0 {\ngo func() { make(chan int) <- 1 }()\n}'],
     ];
     const recorded = { record: true, recordLines: true, inspect: true };
     const [row] = await rowsIn('shardkv', ['C/race-lost-replies'], edits, undefined, recorded);
     if (row?.verdict.status !== 'fail') throw new Error("The run didn't fail.");
     const { rows } = describeFailure({ verdict: row.verdict });
     const quoted = rows.map(({ line = 0 }) => new LineIndex(row.lines).textOf(line).trim());
-    expect(quoted).toContain('go func() { <-make(chan int) }()');
+    expect(quoted).toContain('go func() { make(chan int) <- 1 }()');
     expect(quoted).not.toContain('for message := range applyCh {');
   });
 });
