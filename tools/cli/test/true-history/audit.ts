@@ -129,10 +129,9 @@ export class Audit {
     if (this.#overridden.has(work)) {
       const isForOtherWork = this.#overridden.get(work) !== this.graded.get(work);
       // If the new work earns what the override gives, both decisions lead to the same grade.
-      const earned = truthOf({ ...one, work: { ...work, override: undefined } }, upload, now).inResults;
-      return isForOtherWork && earned !== work.override?.points
-        ? 'the override was for other work'
-        : undefined;
+      const { override, ...withoutOverride } = work;
+      const earned = truthOf({ ...one, work: withoutOverride }, upload, now).inResults;
+      return isForOtherWork && earned !== override?.points ? 'the override was for other work' : undefined;
     }
     if (upload === undefined && !this.#folder.confirmed.has(work)) return 'nobody confirmed the missing work';
     if (upload?.quality === 'broken' && this.hadPoints.has(work)) return 'a broken upload replaced points';

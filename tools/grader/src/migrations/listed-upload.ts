@@ -3,7 +3,7 @@ import type { LabResult, SubmissionResult } from '../formats/results.ts';
 import { hasCode } from '../settle/download-doubts.ts';
 import { workOf } from '../settle/situation.ts';
 
-/** Gives such a row a record without files if it has other code than today's labs. Then today's files count as newer. */
+/** If such a row has other code than today's, gives it a record without files. So today's files count as newer. */
 export function withUploadRecord(earlier: SubmissionResult, labs: LabResult[]): SubmissionResult {
   const { listedUpload, handedInAt } = earlier;
   if (listedUpload !== undefined || handedInAt === undefined || !hasCode(earlier)) return earlier;
