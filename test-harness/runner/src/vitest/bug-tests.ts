@@ -10,7 +10,7 @@ import type { LabInfo, TestInfo } from '../lab-info.ts';
 import type { Job, Row } from '../protocol/job.ts';
 import { discoverLabs } from '../run/labs.ts';
 import { builtOrThrow, labById, layerBundles } from '../bundle/reference-bundles.ts';
-import { judge, STUCK_MS, type Vitest } from './suite-tests.ts';
+import { whyNotPassed, STUCK_MS, type Vitest } from './suite-tests.ts';
 import { inThisTurn } from './turns.ts';
 import { describeFailure, MAX_SUMMARY_WORDS } from '@lockstep/simulator/failure';
 import type { Violation } from '@lockstep/simulator/suite';
@@ -215,7 +215,7 @@ class Trials {
       const job = { lab: this.#lab, ...bundles, runs: [{ test: test.id, seed: '1' }] };
       const outcome = await runJob(job, () => undefined, { keeper: this.#keeper });
       if (outcome.rows.some((row) => violationOf(variant, row).length > 0)) continue;
-      const complaint = judge(this.#lab, test, outcome, test.avoidable);
+      const complaint = whyNotPassed(this.#lab, test, outcome, test.avoidable);
       if (complaint !== undefined) throw new Error(`${test.id}: ${complaint}`);
     }
   }

@@ -31,7 +31,7 @@ export interface SuiteVitest extends Vitest {
 export interface SuiteTestsOptions {
   /** A submission's folder to test instead of the reference. */
   readonly impl?: string;
-  /** Runs only the first of the lab's general tests, which are slow, except in CI or if seeds or tests are chosen. */
+  /** Skips the slow general tests after the first. It has no effect in CI, or if you choose seeds or tests. */
   readonly isSample?: boolean;
   /** Demands a quiet period in each run of a general or searched test. */
   readonly hasQuietPeriods?: boolean;
@@ -48,7 +48,7 @@ const SEED_TIMEOUT_MS = 60_000;
  * Defines a vitest test for each test in a lab's suite, under its id. They run in a child process, as always.
  * There is one seed by default. LOCKSTEP_SEED picks a seed, LOCKSTEP_SEEDS sets the number of seeds, and
  * LOCKSTEP_FULL=1 uses 25. They start at LOCKSTEP_FIRST_SEED.
- * With LOCKSTEP_TURN, only the tests of that turn get them, and the others get seed 1.
+ * The weekly rotation splits the tests into ten turns. With LOCKSTEP_TURN, the tests of other turns get only seed 1.
  *
  * With the reference, each run of seed 1 must have the trace hash in the lab's `test/trace-hashes.tsv`. A full run
  * also compares the hashes of the tests that are never graded.
@@ -62,9 +62,9 @@ export async function suiteTests(
 ): Promise<void> {
   const labs = await discoverLabs(labId);
   const lab = labById(labs, labId);
-  const repeated = new Set(inThisTurn(everyTestOf(lab)).map(({ id }) => id));
+  const testsOfTurn = new Set(inThisTurn(everyTestOf(lab)).map(({ id }) => id));
   const seedsOf = (one: TestInfo): string[] => {
-    if (process.env['LOCKSTEP_TURN'] && !repeated.has(one.id)) return [PINNED_SEED];
+    if (process.env['LOCKSTEP_TURN'] && !testsOfTurn.has(one.id)) return [PINNED_SEED];
     const seeds = seedsFrom(process.env);
     return process.env['LOCKSTEP_FIRST_SEED'] ? [...new Set([...fixedSeedsOf(one), ...seeds])] : seeds;
   };
@@ -78,7 +78,7 @@ export async function suiteTests(
       const outcome = await runJob({ lab, ...bundles, runs }, () => undefined, { keeper });
       // The reference must reach even the optional situations. Otherwise we wouldn't know that the test works.
       const complaint =
-        judge(lab, one, outcome, impl === undefined ? [] : one.avoidable) ??
+        whyNotPassed(lab, one, outcome, impl === undefined ? [] : one.avoidable) ??
         (hasQuietPeriods ? missingQuietPeriod(lab, one, outcome.rows) : undefined) ??
         (pinned && changedHash(lab, pinned, outcome.rows));
       if (complaint === undefined) return;
@@ -90,10 +90,10 @@ export async function suiteTests(
   };
   // vitest.config.ts sets this for `-t`, which may name any test that a report can print.
   const isChosenByName = process.env['LOCKSTEP_BY_NAME'] === '1';
-  const isWhole =
+  const runsAllTests =
     isChosenByName || ['SEED', 'SEEDS', 'CI', 'FULL'].some((name) => process.env[`LOCKSTEP_${name}`]);
   const general = lab.parts.flatMap(({ tests }) => tests).filter((one) => one.general === true);
-  const omitted = new Set(isSample && !isWhole ? general.slice(1) : []);
+  const omitted = new Set(isSample && !runsAllTests ? general.slice(1) : []);
   for (const part of lab.parts) {
     describe(`part ${part.id}: ${part.title}`, () => {
       for (const one of part.tests) if (!omitted.has(one)) define(one, seedsOf(one));
@@ -150,7 +150,7 @@ class SuiteFailure extends Error {
 }
 
 /** Explains why a test's runs don't count as a pass. Returns `undefined` if they do. */
-export function judge(
+export function whyNotPassed(
   lab: LabInfo,
   test: TestInfo,
   { rows, internalError }: JobOutcome,

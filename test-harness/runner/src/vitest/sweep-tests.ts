@@ -9,7 +9,7 @@ import { discoverLabs } from '../run/labs.ts';
 import { runJob } from '../run/run-job.ts';
 import { ingestFolder } from '../submission/ingest.ts';
 import { applyBug, type Bug } from '../submission/patch.ts';
-import { judge, seedsFrom, type SuiteVitest } from './suite-tests.ts';
+import { whyNotPassed, seedsFrom, type SuiteVitest } from './suite-tests.ts';
 import { inThisTurn } from './turns.ts';
 
 /** Changes to the source of a correct implementation that keep it correct. */
@@ -78,7 +78,7 @@ export async function sweepTests(
           if (ownSeeds.length === 0) return [];
           const runs = ownSeeds.map((seed) => ({ test: one.id, seed }));
           const outcome = await runJob({ ...code, runs }, () => undefined, { keeper });
-          const complaint = judge(lab, one, outcome, one.avoidable);
+          const complaint = whyNotPassed(lab, one, outcome, one.avoidable);
           return complaint === undefined ? [] : [`${one.id}: ${complaint}`];
         };
         const complaints: string[] = [];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LabInfo, Row, TestInfo } from '../../src/index.ts';
 import { failedRow } from '../../src/run/failed-row.ts';
-import { judge, missingQuietPeriod, seedsFrom } from '../../src/vitest/suite-tests.ts';
+import { whyNotPassed, missingQuietPeriod, seedsFrom } from '../../src/vitest/suite-tests.ts';
 import { echoLab } from '../run/echo.ts';
 
 function rowOf(seed: string, ...reached: string[]): Row {
@@ -41,7 +41,7 @@ describe('suites as vitest tests', () => {
         stack: 'at lead (raft.ts:3:1)',
       },
     };
-    expect(judge(lab, test, { rows: [rowOf('1'), row] })).toBe(
+    expect(whyNotPassed(lab, test, { rows: [rowOf('1'), row] })).toBe(
       [
         'election safety (safety), at 412.5 ms on n2, seed 7: two leaders in term 3',
         'at lead (raft.ts:3:1)',
@@ -49,27 +49,27 @@ describe('suites as vitest tests', () => {
         'replay: npx lockstep test echo --test echo/A/boot --seed 7',
       ].join('\n'),
     );
-    expect(judge(lab, test, { rows: [], internalError: 'broken' })).toBe('broken');
+    expect(whyNotPassed(lab, test, { rows: [], internalError: 'broken' })).toBe('broken');
   });
 
   it('quote code without characters that move the cursor or reverse text', async () => {
     const [lab, test] = await labAndTest({});
     const verdict = { status: 'fail', kind: 'crash', property: 'p', message: '\u001b[2J', atMs: 1 } as const;
     const rows = [{ ...rowOf('1'), verdict: { ...verdict, stack: 'at \u202e\nat b' } }];
-    expect(judge(lab, test, { rows })?.split('\n').slice(0, 3)).toEqual([
+    expect(whyNotPassed(lab, test, { rows })?.split('\n').slice(0, 3)).toEqual([
       'p (crash), at 1 ms, seed 1: ␛[2J',
       'at \u{fffd}',
       'at b',
     ]);
-    expect(judge(lab, test, { rows: [], internalError: '\u001b' })).toBe('␛');
+    expect(whyNotPassed(lab, test, { rows: [], internalError: '\u001b' })).toBe('␛');
   });
 
   it("fail if they don't reach their situations", async () => {
     const [lab, test] = await labAndTest({ crash: 'always', race: { atLeast: 2, of: 3 } });
     const rows = [rowOf('1', 'crash', 'race'), rowOf('2', 'crash'), rowOf('3', 'crash')];
-    expect(judge(lab, test, { rows })).toBe('void: 1 of 3 seeds reached "race", which 2 must');
-    expect(judge(lab, test, { rows: rows.slice(0, 2) })).toBeUndefined();
-    expect(judge(lab, test, { rows: [rowOf('1')] })).toBe('void: seed 1 never reached "crash"');
+    expect(whyNotPassed(lab, test, { rows })).toBe('void: 1 of 3 seeds reached "race", which 2 must');
+    expect(whyNotPassed(lab, test, { rows: rows.slice(0, 2) })).toBeUndefined();
+    expect(whyNotPassed(lab, test, { rows: [rowOf('1')] })).toBe('void: seed 1 never reached "crash"');
   });
 
   it('name the seed of a general or searched test that had no quiet period', async () => {

@@ -53,6 +53,7 @@ export interface ScriptOptions extends Pick<ScriptWorld, 'observed'> {
   readonly boot: (node: SimNode) => void;
   readonly bounds: BoundResult[];
   readonly words: LabWords | undefined;
+  /** The faults and pauses that shrinking leaves out of this run. */
   readonly cuts: Cuts;
 }
 
@@ -101,7 +102,7 @@ export class ScriptScheduler {
     if (this.#isCutShort) return this.#world.finish();
     const violation = ViolationError.violationOf(error);
     if (violation !== undefined) return this.#world.fail(atTestLine(this.#world, violation, origin));
-    // A test may rely on a node that the user has crashed.
+    // In a what-if run, the user may have crashed a node that the test relies on.
     if (this.#world.whatIf?.crashes[0] !== undefined) {
       this.#world.trace('note', undefined, say('test cut short', {}));
       return this.#world.finish();
@@ -151,6 +152,7 @@ class Control extends NodeWork implements Waiter {
     this.#scheduler = scheduler;
     this.#resolve = settle.resolve;
     this.#reject = settle.reject;
+    // This number goes into the trace hash.
     this.detail = task.name.length;
     incarnation.waiters.add(this);
   }

@@ -13,7 +13,7 @@ const ONLY_HARDER_FAULTS = 'only harder faults';
 /** A handout's step with its solution. */
 export interface Lesson extends WorkedStep {
   readonly part: string;
-  /** Only a `required` step must have a test that the code before it fails. */
+  /** Only a `required` step must have a test that the previous step's solution fails. */
   readonly kind: 'required' | 'harder faults' | 'optional';
   /** Targeted tests come first, because they're quick and their reports are the clearest. */
   readonly tests: readonly TestInfo[];
@@ -32,29 +32,24 @@ export function readLessons(lab: LabInfo): { lessons: Lesson[]; problems: string
   const lessons = workedSteps(readSolution(lab.folder)).flatMap((worked): Lesson[] => {
     const step = steps.find(({ id }) => id === worked.id);
     if (step === undefined) return [];
-    const kind = step.text.includes(HARDER_FAULTS)
-      ? 'harder faults'
-      : step.text.includes(OPTIONAL)
-        ? 'optional'
-        : 'required';
-    const own = step.tests.flatMap((id) => tests.filter((test) => test.id === id));
-    own.sort((a, b) => Number(a.general ?? false) - Number(b.general ?? false));
-    const warned = mistakes.filter(([path]) => path.startsWith(`${step.id}/`));
+    const stepTests = step.tests.flatMap((id) => tests.filter((test) => test.id === id));
+    stepTests.sort((a, b) => Number(a.general ?? false) - Number(b.general ?? false));
+    const mistakeFiles = mistakes.filter(([path]) => path.startsWith(`${step.id}/`));
     return [
       {
         ...worked,
         part: step.part,
-        kind,
-        tests: own,
-        mistakes: warned.map(([path, text]) => parseBug(text, path)),
+        kind: kindOf(step.text),
+        tests: stepTests,
+        mistakes: mistakeFiles.map(([path, text]) => parseBug(text, path)),
       },
     ];
   });
-  const [wanted, stored] = [steps.map(({ id }) => id).join(' '), storedSteps(lab.folder).join(' ')];
+  const [handoutIds, solutionIds] = [steps.map(({ id }) => id).join(' '), storedSteps(lab.folder).join(' ')];
   const problems = [
-    ...(wanted === stored
+    ...(handoutIds === solutionIds
       ? []
-      : [`The handout has the steps ${wanted}, but the solution has ${stored || 'none'}.`]),
+      : [`The handout has the steps ${handoutIds}, but the solution has ${solutionIds || 'none'}.`]),
     ...mistakes
       .filter(([path]) => !steps.some(({ id }) => path.startsWith(`${id}/`)))
       .map(([path]) => `The mistake ${path} isn't in the folder of a step.`),
@@ -64,17 +59,22 @@ export function readLessons(lab: LabInfo): { lessons: Lesson[]; problems: string
   return { lessons, problems };
 }
 
+function kindOf(stepText: string): Lesson['kind'] {
+  if (stepText.includes(HARDER_FAULTS)) return 'harder faults';
+  return stepText.includes(OPTIONAL) ? 'optional' : 'required';
+}
+
 /** Returns a step's solution with a mistake in it. */
 export function withMistake({ after }: Lesson, mistake: Bug): Files {
   return Object.fromEntries(applyBug(mistake, new Map(Object.entries(after))));
 }
 
-/** Earlier code can earn a whole part that has no required step, so students must know which parts those are. */
+/** A part without a required step passes without new code, and the handout's table of parts must say so. */
 function problemsOfPart(part: string, lessons: readonly Lesson[], handout: string): string[] {
-  const isNewWork = lessons.some((lesson) => lesson.part === part && lesson.kind === 'required');
+  const needsMark = !lessons.some((lesson) => lesson.part === part && lesson.kind === 'required');
   const row = handout.split('\n').find((line) => line.startsWith(`| ${part} |`)) ?? '';
-  if (row.includes(ONLY_HARDER_FAULTS) !== isNewWork) return [];
-  return [`The table of parts must ${isNewWork ? 'not ' : ''}say "${ONLY_HARDER_FAULTS}" of part ${part}.`];
+  if (row.includes(ONLY_HARDER_FAULTS) === needsMark) return [];
+  return [`The table of parts must ${needsMark ? '' : 'not '}say "${ONLY_HARDER_FAULTS}" of part ${part}.`];
 }
 
 function problemsOf(lesson: Lesson): string[] {

@@ -1,4 +1,7 @@
-/* Gathers the evidence from which `chooseCatalogue` picks an assignment's tests and rules. */
+/*
+ * A catalogue is one version of a lab's tests, points and rules. An assignment must keep the one that its students were
+ * given. This file collects what the course, the settings and earlier results say, and `chooseCatalogue` decides.
+ */
 import {
   findAssignment,
   isGradedForReal,
@@ -19,8 +22,9 @@ import { publicationOf, publicationsIn, type Publication } from './course-terms.
 
 /** The files that may record an assignment's catalogue. */
 export interface Sources {
+  /** The teacher's grading.yaml. */
   readonly read: ReadConfig;
-  /** The record of what students have, if there is one. */
+  /** What the course has published to its students, if we know the course. */
   readonly published: readonly Publication[] | undefined;
   /** The assignment's own results. */
   readonly results: Results | undefined;
@@ -32,7 +36,7 @@ export function gradedResults(assignment: ReadConfig['assignment']): Results | u
   return results && isGradedForReal(results) ? results : undefined;
 }
 
-/** True if this folder, or that of another assignment, was graded with a record of what students were told. */
+/** True if this folder, or that of another assignment, was graded with the course's publications at hand. */
 export function hadRecord({ assignments = [] }: ReadConfig, folder: ResultsFolder): boolean {
   const others = assignments.map(({ results }) => new ResultsFolder(results));
   return [folder, ...others].some(({ times }) => times?.settings?.hasCourse === true);
@@ -46,20 +50,20 @@ export function chooseCatalogues(
 ): Map<string, Choice> {
   const { read, published, results } = sources;
   const { config, assignments = [] } = read;
-  const term = assignments.flatMap(({ lab, results: folder }) => {
+  const gradedThisTerm = assignments.flatMap(({ lab, results: folder }) => {
     const catalogue = gradedCatalogue(lab, resultsIn(folder));
     return catalogue === undefined ? [] : { lab, catalogue };
   });
   const choices = new Map<string, Choice>();
   for (const lab of labs) {
-    const isListed = config.labs === undefined || lab.id in config.labs;
+    const isInSettings = config.labs === undefined || lab.id in config.labs;
     const evidence = {
       assignment: read.assignment?.name,
       asked: config.labs?.[lab.id]?.testsFrom,
       graded: gradedCatalogue(lab.id, results),
-      ...(isListed && publishedCatalogues(lab, sources)),
+      ...(isInSettings && publishedCatalogues(lab, sources)),
       hasRecord: published !== undefined,
-      term,
+      term: gradedThisTerm,
     };
     choices.set(lab.id, chooseCatalogue(lab.id, evidence, purpose));
   }
@@ -71,14 +75,19 @@ export function cataloguesIn(choices: ReadonlyMap<string, Choice>): Record<strin
   return Object.fromEntries(choices.entries().map(([lab, { catalogue }]) => [lab, catalogue]));
 }
 
-/** A renamed or added assignment follows its lab, because versions can divide a lab's tests in different ways. */
+/**
+ * Returns the catalogue that was published for the assignment, and one that was published for another assignment of its
+ * lab. A new or renamed assignment takes the latter: another version may have moved a test to another part, so two
+ * assignments could both grade it.
+ */
 function publishedCatalogues(
   { id, course }: LabInfo,
   { read, published }: Sources,
 ): Record<'published' | 'sibling', Catalogue | undefined> {
-  // A students' edition is its own record.
+  // In the students' edition, the lab itself says what was published.
   const all = published ?? (course === undefined ? [] : publicationsIn(new Map([[id, course]])));
   const ofLab = all.filter(({ lab }) => lab === id);
+  // If the settings no longer name a published assignment, ours is probably that one under a new name.
   const isRenamed = ({ assignment = '' }: Publication): boolean =>
     findAssignment(read.assignments ?? [], assignment) === undefined;
   const own = publicationOf(ofLab, id, read.assignment?.name ?? course?.assignment);

@@ -120,11 +120,11 @@ export class SeedCheck {
     // A solution in another language includes its lower layers.
     const layers = lab.dialect === undefined ? await this.#references.layersOf(lab) : {};
     const base = jobBase({ lab, bundle, layers, suites, source: { kind: 'reference' } });
-    const { rows, internalError, isOfRuns } = await runMany(this.#engine, base, taken, {
+    const { rows, internalError, isFromTestScript } = await runMany(this.#engine, base, taken, {
       signal: this.#signal,
     });
     if (this.#signal?.aborted === true) throw new Error('Interrupted.');
-    if (internalError !== undefined && isOfRuns !== true) throw new MessageError(internalError);
+    if (internalError !== undefined && isFromTestScript !== true) throw new MessageError(internalError);
     return rows.filter(({ traceHash }) => traceHash !== '');
   }
 }

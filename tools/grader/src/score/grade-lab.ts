@@ -52,7 +52,7 @@ export interface LabTask {
   readonly seedCheck?: SeedCheck | undefined;
   /** Receives notes for the teacher. */
   readonly onNote?: (note: Text) => void;
-  /** Receives the doubts that hold the lab's grade. */
+  /** Receives the reasons to withhold the lab's grade until the teacher has reviewed it. */
   readonly onHold?: (doubt: Hold) => void;
   /** How many child processes to use. Default 1. */
   readonly parallel?: number | undefined;
@@ -62,23 +62,24 @@ export interface LabTask {
 export interface LabScores {
   /** In the order of the tests. */
   readonly scores: readonly TestScore[];
-  /** The failed tests. The search checks them to avoid deducting points twice for the same cost bound. */
+  /** The failed tests before `dividePoints`. The graded search needs them, so that no cost bound is charged twice. */
   readonly undivided?: readonly UndividedScore[];
   readonly failures: readonly Failure[];
-  /** The runs, keyed by the id of their score. A search keeps only its failing run. */
+  /** The result of each run. Its `test` is the id of its score. A search keeps only its failing run. */
   readonly rows: readonly Row[];
+  /** How many runs there were. */
   readonly runs: number;
   /** CPU time that the runs took, in ms. */
   readonly spentMs: number;
-  /** CPU time that recording the failures took, in ms. Later runs don't lose it, because that could cost points. */
+  /** CPU time that recording the failures took, in ms. It isn't taken from the time for runs, which decide points. */
   readonly recordingMs: number;
 }
 
 /**
- * With `untilDecided`, seeds run in rounds. The first round has one seed. Each later round runs `ROUND` times as many
- * seeds as have run so far.
+ * With `untilDecided`, seeds run in rounds. The first round has one seed. Each later round runs `ROUND_GROWTH`
+ * times as many seeds as have run so far.
  */
-const ROUND = 3;
+const ROUND_GROWTH = 3;
 
 /**
  * Runs every test with every seed, draws more seeds where needed, and scores the tests.
@@ -90,12 +91,12 @@ export function scoreLab(task: LabTask): Promise<LabScores> {
 }
 
 /** Throws after an interrupt or an internal error. */
-export function refuseFault(signal: AbortSignal | undefined, internalError: Text | undefined): void {
+export function throwIfStopped(signal: AbortSignal | undefined, internalError: Text | undefined): void {
   if (signal?.aborted === true) throw new Error('Interrupted.');
   if (internalError !== undefined) throw new MessageError(internalError);
 }
 
-/** An internal error becomes a reason in the results, which have no secret seeds. */
+/** Removes the secret seeds from an internal error, because the results will quote it. */
 function withoutSecretSeeds(
   error: Text | undefined,
   runs: readonly RunRequest[],
@@ -127,7 +128,7 @@ export async function recordWithin(
   const { failures, defect } = await whileRecording(() =>
     recordFailures(engine, loaded, tests, others, options),
   );
-  refuseFault(signal, withoutSecretSeeds(defect, failing, grading));
+  throwIfStopped(signal, withoutSecretSeeds(defect, failing, grading));
   const plain = await recordFailures(engine, loaded, tests, repeats, { ...options, isRecorded: false });
   return { failures: [...failures, ...plain.failures], recordingMs: time.spentMs };
 }
@@ -154,6 +155,14 @@ interface Progress {
   score?: TestScore | undefined;
 }
 
+/**
+ * Scores one lab:
+ *
+ * 1. Draw seeds for each test, and run them.
+ * 2. Replace the unfair seeds, on which correct code fails too.
+ * 3. Let `assess` score each test, or ask for more seeds. Repeat until every test has a score.
+ * 4. Give the failed tests their partial credit, and record their failures.
+ */
 class Scoring {
   readonly #task: LabTask;
   readonly #tests: readonly Progress[];
@@ -181,7 +190,8 @@ class Scoring {
   async run(): Promise<LabScores> {
     try {
       await this.#decide(this.#drawUpTo(this.#task.grading.untilDecided ? 1 : Infinity));
-      // A seed that a failed test has skipped may exceed the same bound. The points are then lost only there.
+      // Exceeding a cost bound loses points in only one test. A test that stopped at its first failure may exceed the
+      // bound on a later seed, and so spare another test. We only find out by running those seeds.
       if (this.#mayLoseCostShare()) await this.#decide(this.#drawUpTo(Infinity));
     } finally {
       await this.#keeper.close();
@@ -193,7 +203,7 @@ class Scoring {
   async #decide(first: readonly RunRequest[]): Promise<void> {
     for (let wanted = first; wanted.length > 0; wanted = await this.#assessAll()) {
       this.#announcePlan();
-      await this.#replaceUnfair(await this.#make(wanted));
+      await this.#replaceUnfair(await this.#execute(wanted));
     }
     this.#announcePlan();
   }
@@ -211,8 +221,8 @@ class Scoring {
   }
 
   /**
-   * Draws each test's requested seeds, up to `most` in all, and discards a score that lacked them. All tests get one
-   * seed before any gets the next, so that we find out early if the code hangs in every test.
+   * Draws each test's requested seeds, up to `most` in all, and reopens a test that was scored on fewer. All tests
+   * get one seed before any gets the next, so that we find out early if the code hangs in every test.
    */
   #drawUpTo(most: number): RunRequest[] {
     const countOf = ({ test }: Progress): number =>
@@ -292,18 +302,21 @@ class Scoring {
     }
     if (wanted.length === 0) return;
     onPlanned(wanted.length);
-    await this.#make(wanted);
+    await this.#execute(wanted);
   }
 
-  async #make(requests: readonly RunRequest[]): Promise<Row[]> {
+  async #execute(requests: readonly RunRequest[]): Promise<Row[]> {
     const { engine, loaded, plan, grading, signal, parallel, onRun } = this.#task;
     const earlier = this.#tests.flatMap(({ runs }) => runs);
     const base = { ...jobBase(loaded), earlier, spentMs: this.#spentMs, limits: grading.limits };
     const keepers = [this.#keeper];
     const outcome = await runMany(engine, base, requests, { signal, parallel, keepers, onRow: onRun });
-    // If one of the teacher's tests throws, only that test's points are affected.
-    const areAdded = outcome.defects.every(({ test }) => plan.hidden.has(test));
-    refuseFault(signal, outcome.isOfRuns === true && areAdded ? undefined : outcome.internalError);
+    // If one of the teacher's hidden tests throws, only that test's points are affected.
+    const areAllHidden = outcome.defects.every(({ test }) => plan.hidden.has(test));
+    throwIfStopped(
+      signal,
+      outcome.isFromTestScript === true && areAllHidden ? undefined : outcome.internalError,
+    );
     this.#spentMs += outcome.spentMs;
     const order = new Map(requests.map((request, i) => [keyOf(request), i]));
     const position = (row: Row): number => order.get(keyOf(row)) ?? 0;
@@ -320,7 +333,7 @@ class Scoring {
     const wanted: RunRequest[] = [];
     for (const progress of this.#tests) {
       if (progress.score !== undefined) continue;
-      // A test that has thrown is scored at once, but one of its other seeds may show a violation.
+      // Before we score a test that has thrown, its other seeds run, because one of them may show a violation.
       const left =
         progress.defects.length > 0 ? this.#task.plan.seedsOf(progress.test.id) - progress.drawn : 0;
       for (let i = 0; i < left; i++) wanted.push(this.#draw(progress));
@@ -350,7 +363,7 @@ class Scoring {
         reached: Object.keys(test.situations),
       }));
     const { rows, internalError } = await this.#tryReference(test, seeds);
-    refuseFault(signal, internalError);
+    throwIfStopped(signal, internalError);
     return rows;
   }
 
@@ -359,7 +372,7 @@ class Scoring {
     const { plan, grading } = this.#task;
     if (!grading.untilDecided) return wanted;
     const left = plan.seedsOf(test.id) - runs.length;
-    return Math.min(wanted, ROUND * runs.length, left > 0 ? left : Infinity);
+    return Math.min(wanted, ROUND_GROWTH * runs.length, left > 0 ? left : Infinity);
   }
 
   #evidence({ test, runs, reference }: Progress): Evidence {
@@ -377,7 +390,11 @@ class Scoring {
     };
   }
 
-  /** Counts only the losses that are final once `failing` has lost its points. */
+  /**
+   * Returns the extra points that a safety violation would cost the part of a failing test. A violation costs a part a
+   * minimum, so this depends on what its other tests have lost. We count only losses that partial credit, a broken
+   * hidden test, a remedy or an override can't give back.
+   */
   #costOfViolation(failing: TestInfo): number {
     const { plan, grading } = this.#task;
     const tests = this.#tests.map(({ test: { id, points, general }, runs }) => {
@@ -402,17 +419,18 @@ class Scoring {
     if (!plan.hidden.has(test.id)) return undefined;
     const seeds = Array.from({ length: plan.seedsOf(test.id) }, (_, i) => plan.seedAt(test.id, i));
     const tried = await references.once(`${loaded.lab.id} ${test.id}`, () => this.#tryReference(test, seeds));
-    const [mistake] = this.#defectsOf(tried);
-    if (mistake !== undefined) return scoreBroken(this.#evidence(progress), mistake, defects.length, true);
+    const [onReference] = this.#defectsOf(tried);
+    if (onReference !== undefined)
+      return scoreBroken(this.#evidence(progress), onReference, defects.length, true);
     const [defect] = defects;
     if (defect === undefined) return undefined;
     // The test threw on an extra seed, which we haven't run on the reference yet.
-    const isOwnFault = this.#defectsOf(await this.#tryReference(test, [defect.seed])).length > 0;
-    return scoreBroken(this.#evidence(progress), defect, defects.length, isOwnFault);
+    const throwsOnReference = this.#defectsOf(await this.#tryReference(test, [defect.seed])).length > 0;
+    return scoreBroken(this.#evidence(progress), defect, defects.length, throwsOnReference);
   }
 
-  #defectsOf({ defects, isOfRuns, internalError }: RunsOutcome): readonly RunDefect[] {
-    refuseFault(this.#task.signal, isOfRuns === true ? undefined : internalError);
+  #defectsOf({ defects, isFromTestScript, internalError }: RunsOutcome): readonly RunDefect[] {
+    throwIfStopped(this.#task.signal, isFromTestScript === true ? undefined : internalError);
     return defects;
   }
 

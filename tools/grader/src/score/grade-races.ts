@@ -12,7 +12,7 @@ import {
 import type { Sources } from '@lockstep/test-harness/load';
 import { RACE_VARIABLE, type Bundle, type Row } from '@lockstep/test-harness/runner';
 import { isShown } from '../read/grading.ts';
-import { refuseFault, type LabTask } from './grade-lab.ts';
+import { throwIfStopped, type LabTask } from './grade-lab.ts';
 import { hold } from '../formats/holds.ts';
 import type { LabResult } from '../formats/results.ts';
 
@@ -35,7 +35,7 @@ export async function withRaces(
     return built.bundle;
   };
   const check = await checkRaces(engine, loaded, build, runs, { signal });
-  refuseFault(signal, undefined);
+  throwIfStopped(signal, undefined);
   const races = check.races.map(({ seed, ...race }) =>
     seed !== undefined && isShown(race.test, plan, grading) ? { ...race, seed } : race,
   );

@@ -3,7 +3,7 @@ import { assess, dividePoints, failedAspect, jobBase } from '@lockstep/runs';
 import type { SearchOutcome } from '@lockstep/test-harness/runner';
 import { headline } from '@lockstep/test-harness/trace';
 import { isShown } from '../read/grading.ts';
-import { recordWithin, refuseFault, type LabScores, type LabTask } from './grade-lab.ts';
+import { recordWithin, throwIfStopped, type LabScores, type LabTask } from './grade-lab.ts';
 import { missesLimit, MAX_SEED_REPLACEMENTS, noteOnReplaced } from '../run/seed-check.ts';
 
 /**
@@ -40,7 +40,7 @@ export async function scoreSearch(
     wallMs,
     cpuMs = wallMs,
   } = await engine.runJob(job, ran, { signal });
-  refuseFault(signal, search === undefined ? internalError : undefined);
+  throwIfStopped(signal, search === undefined ? internalError : undefined);
   if (search === undefined) throw new Error('The runner gave no result for the search.');
   const { found, runs } = search;
   // A finding ends the search early. Count the remaining runs as done.

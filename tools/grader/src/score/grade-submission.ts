@@ -38,7 +38,7 @@ import { failureFileName, type Failure } from '@lockstep/test-harness/trace';
 import { posix, relative } from 'node:path';
 import { describeMissing, isMissing } from '../settings/catalogue.ts';
 import { classEditions, otherEdition, recognizeIn } from '../run/class-edition.ts';
-import { refuseFault, scoreLab, type LabTask } from './grade-lab.ts';
+import { throwIfStopped, scoreLab, type LabTask } from './grade-lab.ts';
 import { withRaces } from './grade-races.ts';
 import { scoreSearch } from './grade-search.ts';
 import { describeTests } from './describe-grading.ts';
@@ -165,7 +165,7 @@ export class SubmissionGrader {
     const { lab } = plan;
     let hash: string | undefined;
     try {
-      refuseFault(this.#task.options.signal, undefined);
+      throwIfStopped(this.#task.options.signal, undefined);
       if (read instanceof Error) throw read;
       const { hasSeveral = false } = this.#task.submission;
       if (!read.ok)

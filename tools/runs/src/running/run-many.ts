@@ -18,9 +18,9 @@ export interface RunsOutcome {
   readonly spentMs: number;
   /** Describes an error in Lockstep itself. Some runs then have no row and weren't graded. */
   readonly internalError?: string;
-  /** Runs in which the test itself threw. `isOfRuns` is set if there were no other errors. */
+  /** Runs in which the test itself threw. `isFromTestScript` is set if there were no other errors. */
   readonly defects: readonly RunDefect[];
-  readonly isOfRuns?: true;
+  readonly isFromTestScript?: true;
 }
 
 /** Options for {@link runMany}. */
@@ -100,7 +100,9 @@ class Runs {
       spentMs: this.#jobMs ?? passedMs,
       ...(error === undefined ? {} : { internalError: error }),
       defects: this.#defects,
-      ...(error !== undefined && this.#internalError === undefined ? { isOfRuns: true as const } : {}),
+      ...(error !== undefined && this.#internalError === undefined
+        ? { isFromTestScript: true as const }
+        : {}),
     };
   }
 

@@ -30,7 +30,7 @@ export interface Evidence {
 /** The work items found so far. */
 export type EvidenceByWork = ReadonlyMap<WorkItem, Evidence>;
 
-/** Looks for one kind of clue. `evidence` has the results of the earlier stages. */
+/** Looks for one kind of clue. `evidence` has what earlier rules have found. */
 export type Rule = (story: Story, evidence: EvidenceByWork) => Iterable<Clue>;
 
 /** A failed run, prepared for the rules. */
@@ -44,6 +44,7 @@ export interface Story {
   /** The text of the note about the first internal invariant that broke. */
   readonly explanation: string | undefined;
   readonly works: WorkItems;
+  /** Recognizes the violation's values in a text. */
   readonly tokens: Tokens;
   /** See `TraceHints.replicationScopes`. */
   readonly scopes: readonly string[];
@@ -66,9 +67,10 @@ export function storyOf(
   if (violation === undefined) return undefined;
   const untilViolation = trace.slice(0, end + 1);
   // Anything after the last event that the violation mentions can't have caused it.
-  const events = upToCitedEvents(untilViolation) ?? untilViolation;
+  const shortened = upToCitedEvents(untilViolation);
+  const events = shortened ?? untilViolation;
   // A shortened list still ends with the violation, so the cut is at the event before that.
-  const lastSequence = events === untilViolation ? Infinity : (events.at(-2)?.sequence ?? 0);
+  const lastSequence = shortened === undefined ? Infinity : (shortened.at(-2)?.sequence ?? 0);
   const changes = states.filter(([sequence]) => sequence <= lastSequence);
 
   const works = new WorkItems(events, changes);
@@ -84,13 +86,13 @@ export function storyOf(
     works,
     tokens: new Tokens(phrase, phrases),
     scopes,
-    isReplication: replicationTest(works, scopes),
+    isReplication: makeIsReplication(works, scopes),
     nodesWithState: nodesThatReport(changes),
   };
 }
 
 /** If all messages belong to the log, then the log itself is under test, and none of them is mere replication. */
-function replicationTest(works: WorkItems, scopes: readonly string[]): Story['isReplication'] {
+function makeIsReplication(works: WorkItems, scopes: readonly string[]): Story['isReplication'] {
   const messages = works.all.flatMap((work) => messageOf(work) ?? []);
   const hasService = messages.some((message) => !scopes.includes(scopeOf(message)));
   return (work) => {
@@ -146,7 +148,7 @@ function isInput({ opener }: WorkItem): boolean {
   return opener.phrase?.id === 'trace/answered' && isPhrase(opener.phrase.values['value']);
 }
 
-/** Returns the start of the measurement that failed, if any. Its violation gives two times without a node. */
+/** Returns the start of the measurement that failed, if any. Its violation cites a start and an end with no node. */
 export function measuredSince({ violation }: Story): number | undefined {
   const [start, end] = (violation.contradicts ?? []).filter(({ node }) => node === undefined);
   return end === undefined ? undefined : start?.atUs;

@@ -3,7 +3,7 @@ import { rulesFrom, type Rule, type Rules } from '../../../rules.ts';
 /** These tests use only MIT's faults. Their scripts run to their end or fail, so they need no situations. */
 const COUNTS = { use: 'counts', needs: 'commit', hidesSituations: true } as const satisfies Rule;
 
-/** The tests whose scripts differ from what the lab says about them. */
+/** Descriptions for the tests whose scripts in Go differ from those in TypeScript. */
 const TEXTS = {
   'A/basic': {
     title: 'Every operation once',
@@ -61,18 +61,19 @@ const listed = rulesFrom('kv', [
   { ...COUNTS, tests: 'A/lock-contention A/lock-unreliable' },
 ]);
 
-/** True for the tests of a single server. */
+/** True for the tests of a single server: parts 0 and A, and the searches whose names begin with `lone-`. */
 export function isSingle(test: string): boolean {
   return /^kv\/(?:[0A]\/|search\/lone-)/.test(test);
 }
 
 /** How the tests of a single server apply to each year. */
 export const rules: Rules = (test, year) => {
-  if (year.bytesPerClerk === undefined)
-    return { use: 'skipped', why: "MIT's course has a kvsrv only from 2024." };
+  const hasKvsrv = year.bytesPerClerk !== undefined;
+  if (!hasKvsrv) return { use: 'skipped', why: "MIT's course has a kvsrv only from 2024." };
   if (test.includes('/lock-') && !year.hasVersions)
     return { use: 'skipped', why: "MIT's kvsrv has a lock only from 2025." };
   const rule = listed(test, year);
+  // A test that isn't listed gets a more exact reason than the general one.
   return rule.use === 'skipped'
     ? {
         use: 'skipped',
