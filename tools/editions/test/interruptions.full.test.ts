@@ -7,7 +7,9 @@ import { filesBelow, packed, projectWith } from './installed.ts';
 
 /** The scenarios would only pack these into one tarball. Without them, they do the same writes in far less time. */
 const BALLAST = [
-  /^(dist\/lib|examples\/submissions|test-harness\/\w+\/src|tools\/go\/(src|guest|example))\//,
+  /^(dist\/lib|examples\/submissions|tools\/go\/(src|guest|example))\//,
+  // A course's types are made from the declarations of the modules that a solution may import.
+  /^test-harness\/\w+\/src\/(?!solution\/modules\/)/,
   /^dist\/programs\/(site-|run-(?!raft|kv))/,
   /^labs\/(raft|kv|consensus)\/(bugs|explain|judges|picture|suite)\//,
   /^labs\/(paxos|zab|dynamo|shardkv|reshard|mapreduce|primary-backup)\//,
