@@ -1,6 +1,7 @@
 import { labrpc } from '@lockstep/test-harness/faults';
 import { defineTest } from '@lockstep/test-harness/suite';
 import type { Cluster } from '../../src/cluster.ts';
+import { MAX_WAITING_PACKETS } from '../../src/numbers.ts';
 import { untilAnswered } from '../shared/answered.ts';
 import { checkIdleMessages } from '../shared/costs.ts';
 import { FAILOVER_MS } from '../shared/limits.ts';
@@ -32,7 +33,7 @@ export const alone = defineTest<Cluster>({
   about:
     'After a quiet period, the backup crashes, and the guest runs into the lag limit. The primary must ' +
     'then continue alone, wake its guest and stop resending its log (§2.3).',
-  points: 0,
+  points: 0.5,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'gauge', maxLag: 40_000 },
@@ -46,7 +47,12 @@ export const alone = defineTest<Cluster>({
       await world.sleep(1);
     }
     gauge.send(1, 60_000);
-    await untilAnswered(cluster, 1, FAILOVER_MS);
+    await world.sleep(1);
+    // The primary's inbox fills up, so it must also begin to receive again, with no acknowledgment to wake it.
+    for (let i = 0; i < 2 * MAX_WAITING_PACKETS; i++) disk.greet();
+    await world.sleep(1);
+    gauge.send(2, 100);
+    await untilAnswered(cluster, 2, FAILOVER_MS);
     await checkIdleMessages(cluster, 1);
   },
 });

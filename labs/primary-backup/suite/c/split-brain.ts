@@ -77,7 +77,7 @@ export const unreachable = defineTest<Cluster>({
     'The primary crashes while its backup can reach neither the storage nor the network switch. No ' +
     'server may go live while those connections are down. Once the connections are back, the backup must ' +
     'take over (§2.3).',
-  points: 3,
+  points: 2.5,
   servers: 2,
   network: () => labrpc(),
   settings: { guest: 'kv' },
