@@ -5,7 +5,9 @@ import {
   invokeWhenBooted,
   nodeAt,
   noteScales,
+  rejectInOwnTest,
   type Milestone,
+  type QuietOptions,
 } from '@lockstep/test-harness/services';
 import {
   noteHeadroom,
@@ -336,6 +338,13 @@ export class Cluster extends BaseCluster<Driver> {
       await this.world.quiet({ without, withinMs, undone: () => unfinishedJob(this.#stateOf(present)) });
     if (!mayFail) this.#rejectFailure();
     await this.world.quiet({ without, withinMs: exitMs, undone: () => this.undone(present) });
+  }
+
+  override quiet(options: QuietOptions = {}): Promise<void> {
+    if (this.#jobs === 0) rejectInOwnTest('call post() before quiet(), or there is no work to do');
+    if (options.without?.includes(COORDINATOR) === true)
+      rejectInOwnTest('`without` must leave the coordinator, or nobody can do the work');
+    return super.quiet(options);
   }
 
   protected override undone(present: readonly NodeId[]): PendingWork | undefined {

@@ -1,6 +1,6 @@
-import { decodeKvReply, encodeKvRequest } from '@lockstep/guest-machine';
+import { decodeKvReply, encodeKvRequest, KV_CLIENTS } from '@lockstep/guest-machine';
 import type { KvReply, KvRequest } from '@lockstep/guest-machine';
-import type { Scenario } from '@lockstep/test-harness/services';
+import { rejectInOwnTest, type Scenario } from '@lockstep/test-harness/services';
 import {
   Interrupted,
   noteHeadroom,
@@ -65,6 +65,8 @@ export class KvClients {
 
   /** Sends a request, and retries until it's answered. */
   async request(client: number, request: Omit<KvRequest, 'client' | 'number'>): Promise<KvReply> {
+    if (!Number.isInteger(client) || client < 1 || client > KV_CLIENTS)
+      rejectInOwnTest(`the guest answers only the clients 1 to ${KV_CLIENTS}, not ${client}`);
     const number = (this.#numbers.get(client) ?? 0) + 1;
     this.#numbers.set(client, number);
     const packet = encodeKvRequest({ client, number, ...request });

@@ -268,6 +268,24 @@ describe("a student's tests on a teacher's machine", { tags: 'ci' }, () => {
   });
 });
 
+test.each([
+  ['mapreduce', 'await cluster.quiet();', 'call post() before quiet()'],
+  ['mapreduce', "cluster.post(); await cluster.quiet({ without: ['c'] });", 'must leave the coordinator'],
+  ['primary-backup', "await cluster.kv.put(17, 'x', 'a');", 'only the clients 1 to 16'],
+])(
+  'a test for %s that no solution could meet is blamed itself: %s',
+  { tags: 'ci' },
+  async (lab, script, cause) => {
+    const cwd = makeFolder({});
+    await lockstep(['new', lab, 'mine', '--step', '6'], { cwd });
+    writeFiles(join(cwd, 'mine'), {
+      'a.lockstep.ts': `import { test } from '@lockstep/lab-${lab}/test';\ntest('a', async (cluster) => { ${script} });`,
+    });
+    const { out } = await lockstep(['test', lab, '--impl', 'mine', '--part', 'T', '--seed', '1'], { cwd });
+    expect(out.replaceAll(/\s+/g, ' ')).toContain(cause);
+  },
+);
+
 test('the example on the page about own tests passes', { tags: 'ci' }, async () => {
   const [, example = ''] =
     /```ts\n([^]*?)```/.exec(readFileSync(join(ROOT, 'docs/own-tests.md'), 'utf8')) ?? [];

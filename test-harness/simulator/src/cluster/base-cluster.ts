@@ -116,6 +116,8 @@ export abstract class BaseCluster<Driver> {
   quiet(options: QuietOptions = {}): Promise<void> {
     if (this.undone === undefined)
       throw new TypeError("this lab doesn't say what a quiet period must achieve");
+    if (options.withinMs !== undefined && !(options.withinMs > 0))
+      rejectInOwnTest('`withinMs` must be a positive number');
     const absent = this.peers.filter((node) => options.without?.includes(node) === true);
     if (this.needsMajority && 2 * absent.length >= this.peers.length)
       rejectInOwnTest('`without` must leave a majority of the servers, or nobody can do the work');

@@ -146,6 +146,11 @@ describe('a quiet period', () => {
     expect(verdict).toMatchObject({ message: expect.stringContaining('must leave a majority') });
   });
 
+  it('fails an own test that allows no time, and blames no server', async () => {
+    const { verdict } = await run(Infinity, (cluster) => cluster.quiet({ withinMs: -5 }), true);
+    expect(verdict).toMatchObject({ message: expect.stringContaining('must be a positive number') });
+  });
+
   it('fails an own test that acts meanwhile', async () => {
     const { verdict } = await run(Infinity, disturbed, true);
     expect(verdict).toMatchObject({ message: expect.stringContaining('during quiet()') });
