@@ -2,11 +2,13 @@
 import type { NodeId } from '@lockstep/api';
 import type { Phrase } from '@lockstep/sentences';
 import type { Evidence, FailedRun } from '../suite/explainer.ts';
+import type { QuietStall } from '../suite/quiet.ts';
 import type { Focus } from '../suite/run.ts';
 import type { Occurrence } from '../suite/verdict.ts';
 import { textsIn } from '../trace/key-events.ts';
 import type { Fact } from '../trace/record.ts';
 import { withoutNumbers } from '../trace/repeated-steps.ts';
+import { leadOf } from './facts.ts';
 
 /** What a report says. */
 interface Story {
@@ -48,7 +50,7 @@ export function focusOf(run: FailedRun<unknown>, story: Story): Focus | undefine
   };
 }
 
-/** Without a wrong step, this is the step of the first server that the report names. */
+/** Without a wrong step, this is the step of the node that should have acted, or of the first server that is named. */
 function mainStep(run: FailedRun<unknown>, { opening, step, evidence }: Story): Step | undefined {
   const { violation, servers, endMs, facts } = run;
   const inOpening = textsIn(opening ?? violation.phrase ?? []);
@@ -61,7 +63,10 @@ function mainStep(run: FailedRun<unknown>, { opening, step, evidence }: Story): 
   const inEvidence = steps.map(({ node }) => node);
   const mentioned = [...inOpening, violation.node ?? '', ...inEvidence];
   const named = mentioned.filter((text) => nodes.has(text));
+  // After a quiet period, the headline may name a node that is only waiting, or gone.
+  const [actor] = leadOf<QuietStall>(run, 'stall')?.actors ?? [];
   const node =
+    actor ??
     named.find((one) => servers.includes(one)) ??
     named[0] ??
     facts.findLast((fact) => servers.includes(fact.node))?.node;

@@ -18,7 +18,7 @@ export const EXPLAIN = sentences('explain', {
   'no explanation': 'Part of this report is missing because of a bug in Lockstep or the suite: {error}',
   // Quiet periods.
   'last action': "{action} That was {node}'s last action.",
-  'last action/apart': '{action} After that, {node} only made calls.',
+  'last action/apart': '{action} After that, {node} only called other nodes.',
   'last action/none': '{node} did nothing in this run.',
   'action/replied': "{node} answered {to}'s {method} with {reply}.",
   'action/wrote': '{node} wrote {keys, }.',

@@ -53,3 +53,9 @@ test('an unanswered call leads to the step in which its server received it', () 
   const story = { opening: about('c1'), step: undefined, evidence: [{ sentence: about('c1'), at }] };
   expect(focusOf(runOf(), story)).toMatchObject({ node: 'n1', toMs: 109 });
 });
+
+test("after a quiet period, it's on the node that should have acted", () => {
+  const violation = { kind: 'liveness', lead: { kind: 'stall', sinceMs: 0, actors: ['n1'] } };
+  const story = { opening: about('n2'), step: undefined, evidence: [rowOn('n1', 100), rowOn('n2', 300)] };
+  expect(focusOf({ ...runOf(), violation } as never, story)).toMatchObject({ node: 'n1', toMs: 108 });
+});

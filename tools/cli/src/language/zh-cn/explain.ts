@@ -16,7 +16,7 @@ export const EXPLAIN: Translation<typeof ENGLISH> = {
   'difference/in': '在 {path} 中',
   'no explanation': 'Lockstep 或测试套件本身有 bug，因此这份报告不完整：{error}',
   'last action': '{node} 的最后一个动作：{action}',
-  'last action/apart': '除了对其他节点的调用，{node} 的最后一个动作：{action}',
+  'last action/apart': '{action}此后，{node} 只调用过别的节点。',
   'last action/none': '{node} 在这次运行中什么也没做。',
   'action/replied': '{node} 用 {reply} 回复了 {to} 的 {method}。',
   'action/wrote': '{node} 写入了 {keys、}。',
