@@ -22,12 +22,12 @@ import { COORDINATOR } from './boot.ts';
 import type { Driver } from './driver.ts';
 import { BLOCK_BYTES } from './file-stores.ts';
 import type { Held } from './held-bytes.ts';
-import type { JobSpec } from './job-board.ts';
+import { outputFolder, SMALL_JOB, type ExpectedResult, type JobOptions } from './job-options.ts';
 import { asLabDevices } from './lab-devices.ts';
 import type { LabDevices } from './lab-devices.ts';
 import * as N from './numbers.ts';
 import { recordsOf, runSequentially } from './sequential.ts';
-import type { Input, SequentialResult } from './sequential.ts';
+import type { SequentialResult } from './sequential.ts';
 import {
   staleWorkerCount,
   describeProgress,
@@ -37,27 +37,6 @@ import {
 } from './undone.ts';
 import type { Watch } from './watch.ts';
 import { broken, say } from './words.ts';
-
-/** A test's job. Anything that most tests don't care about has a default. */
-export type JobOptions = Omit<JobSpec, 'job'> & {
-  readonly inputs: readonly Input[];
-  readonly job?: Partial<Job>;
-  /** If true, the job doesn't set a split size or a worker timeout, so the implementation's defaults apply. */
-  readonly usesDefaults?: boolean;
-  /** Selects the bad records and keys, which the job should skip. */
-  readonly isBad?: (record: string) => boolean;
-};
-
-/** The default job. Each of its three map tasks takes 200 ms, so that a fault can hit one. */
-const SMALL_JOB: JobOptions = {
-  app: 'word-count',
-  inputs: ['to be', 'or not', 'to be'].map((words, i) => ({
-    path: `in/${i}`,
-    text: `${2 * i} ${words}\n${2 * i + 1} that is the question\n`,
-  })),
-  recordMs: 100,
-  job: { reduceTasks: 2 },
-};
 
 /** The default time limit for a job. */
 const JOB_MS = 60_000;
@@ -74,21 +53,6 @@ export interface SettleOptions {
   /** How long the workers may take to exit once the job is over. */
   readonly exitMs?: number;
   readonly mayFail?: boolean;
-}
-
-/** The expected result of a job. */
-export interface ExpectedResult extends SequentialResult {
-  /** The total time of its map calls and of its reduce calls, in ms. */
-  readonly mapMs: number;
-  readonly reduceMs: number;
-}
-
-/**
- * Returns the output folder of a run's `job`th job. Some of the names contain dots, spaces or `part-`, to catch code
- * that parses paths carelessly.
- */
-function outputFolder(job: number): string {
-  return [`out-${job}`, `results/v1.2/part-${job}`, `my output (${job}) été+${job}`][job % 3] ?? '';
 }
 
 /**

@@ -1,6 +1,7 @@
 import { labrpc } from '@lockstep/test-harness/faults';
 import { definePart, defineTest } from '@lockstep/test-harness/suite';
-import type { Cluster, ExpectedResult } from './cluster.ts';
+import type { Cluster } from './cluster.ts';
+import type { ExpectedResult } from './job-options.ts';
 import { untilTask } from './until-task.ts';
 import { broken } from './words.ts';
 

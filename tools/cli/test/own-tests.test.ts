@@ -279,7 +279,8 @@ test.each([
     const cwd = makeFolder({});
     await lockstep(['new', lab, 'mine', '--step', '6'], { cwd });
     writeFiles(join(cwd, 'mine'), {
-      'a.lockstep.ts': `import { test } from '@lockstep/lab-${lab}/test';\ntest('a', async (cluster) => { ${script} });`,
+      'a.lockstep.ts': `import { test } from '@lockstep/lab-${lab}/test';
+        test('a', async (cluster) => { ${script} });`,
     });
     const { out } = await lockstep(['test', lab, '--impl', 'mine', '--part', 'T', '--seed', '1'], { cwd });
     expect(out.replaceAll(/\s+/g, ' ')).toContain(cause);

@@ -1,6 +1,7 @@
 import { defineTest, formatMs } from '@lockstep/test-harness/suite';
 import type { Draw, Sentence } from '@lockstep/test-harness/suite';
-import type { Cluster, ExpectedResult } from '../../src/cluster.ts';
+import type { Cluster } from '../../src/cluster.ts';
+import type { ExpectedResult } from '../../src/job-options.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
 import { say } from '../../src/words.ts';

@@ -1,4 +1,4 @@
-import type { JobOptions } from '../../src/cluster.ts';
+import type { JobOptions } from '../../src/job-options.ts';
 import { COUNTED, FLAKY, LISTED, MAP_POISON, REDUCE_POISON } from '../../src/scaled-apps.ts';
 import type { SizedJob } from './plan.ts';
 

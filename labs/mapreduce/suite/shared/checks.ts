@@ -1,5 +1,6 @@
 import type { NodeId } from '@lockstep/api';
-import type { Cluster, JobOptions } from '../../src/cluster.ts';
+import type { Cluster } from '../../src/cluster.ts';
+import type { JobOptions } from '../../src/job-options.ts';
 import type { Input } from '../../src/sequential.ts';
 import { drawInputs } from '../../src/text.ts';
 import { broken } from '../../src/words.ts';

@@ -2,7 +2,7 @@ import { DEFAULT_SPLIT_BYTES } from '@lockstep/api';
 import { drawEach } from '@lockstep/test-harness/services';
 import type { Drawn } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import type { JobOptions } from '../../src/cluster.ts';
+import type { JobOptions } from '../../src/job-options.ts';
 import { ODD_KEYS } from '../../src/odd-apps.ts';
 import { recordsOf } from '../../src/sequential.ts';
 import type { Input } from '../../src/sequential.ts';

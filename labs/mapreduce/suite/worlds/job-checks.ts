@@ -1,4 +1,5 @@
-import type { Cluster, ExpectedResult, JobOptions } from '../../src/cluster.ts';
+import type { Cluster } from '../../src/cluster.ts';
+import type { ExpectedResult, JobOptions } from '../../src/job-options.ts';
 import { recordsOf } from '../../src/sequential.ts';
 import { BLOCK_CALLS, SCALE_JOB_CALLS, STEADY_CALLS, WORKER_CALLS } from '../shared/limits.ts';
 

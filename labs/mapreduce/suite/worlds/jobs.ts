@@ -2,7 +2,8 @@ import { MAX_TASK_FAILURES } from '@lockstep/api';
 import { drawEach, drawnNetwork, LINKS } from '@lockstep/test-harness/services';
 import type { Drawn } from '@lockstep/test-harness/services';
 import type { Draw } from '@lockstep/test-harness/suite';
-import type { Cluster, ExpectedResult, JobOptions } from '../../src/cluster.ts';
+import type { Cluster } from '../../src/cluster.ts';
+import type { ExpectedResult, JobOptions } from '../../src/job-options.ts';
 import { drawInputs } from '../../src/text.ts';
 import {
   checkCombiner,

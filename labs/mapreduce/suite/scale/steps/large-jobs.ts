@@ -1,6 +1,7 @@
 import type { NodeId } from '@lockstep/api';
 import { COORDINATOR } from '../../../src/boot.ts';
-import type { Cluster, ExpectedResult } from '../../../src/cluster.ts';
+import type { Cluster } from '../../../src/cluster.ts';
+import type { ExpectedResult } from '../../../src/job-options.ts';
 import { BLOCK_BYTES } from '../../../src/file-stores.ts';
 import { steadyCalls, scaleTimeLimit } from '../../../src/numbers.ts';
 import { MAP_POISON, REDUCE_POISON } from '../../../src/scaled-apps.ts';
