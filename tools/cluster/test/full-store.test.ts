@@ -52,6 +52,20 @@ async function count(redis: Redis, command: 'exists' | 'del', keys: readonly str
   return sum;
 }
 
+/** Deletes large keys or values a few at a time. On a busy machine, one `DEL` of all would always miss its deadline. */
+async function deleteAll(redis: Redis, keys: readonly string[]): Promise<void> {
+  for (let n = 0; n < keys.length; n += 3) {
+    const some = keys.slice(n, n + 3);
+    let attempts = 0;
+    const deleted = await untilAnswered(() => {
+      attempts++;
+      return redis.del('missing', ...some);
+    });
+    // An attempt that timed out may have deleted them.
+    expect(attempts === 1 ? [some.length] : [0, some.length]).toContain(deleted);
+  }
+}
+
 async function used(redis: Redis): Promise<number> {
   return Number(/used_memory:(\d+)/.exec(await redis.info('memory'))?.[1]);
 }
@@ -116,15 +130,12 @@ test.each([SMALL, { ...SMALL, system: 'shardkv', groups: 2 } as const])(
       await untilAnswered(() => redis.del(n + LARGE_VALUE));
     }
     const keys = await fill((key) => redis.set(key + LARGE_VALUE, 'x'));
-    let attempts = 0;
-    const deleted = await untilAnswered(() => {
-      attempts++;
-      return redis.del('missing', ...keys.map((key) => key + LARGE_VALUE));
-    });
-    // An attempt that timed out may have deleted them all.
-    expect(attempts === 1 ? [keys.length] : [0, keys.length]).toContain(deleted);
+    await deleteAll(
+      redis,
+      keys.map((key) => key + LARGE_VALUE),
+    );
     // A transaction returns before the other group has applied it.
-    await expect.poll(() => used(redis), { timeout: 60_000 }).toBeLessThan(LARGE_VALUE.length);
+    await expect.poll(() => used(redis)).toBeLessThan(LARGE_VALUE.length);
     await stop();
   },
 );
@@ -143,8 +154,9 @@ test.each([
   const cluster = new RunningCluster(clusters.in(name), code, 0, { ...SMALL, isEmbedded: true });
   clusters.opened(() => cluster.stop());
   const redis = clusters.connect((await cluster.ready()).port);
-  await redis.del(await fill((key) => redis.set(key, LARGE_VALUE)));
-  expect(await redis.set('more', 'x').catch((error: Error) => error.message)).toContain(afterDeleting);
+  const keys = await fill((key) => redis.set(key, LARGE_VALUE));
+  await untilAnswered(() => redis.del(keys));
+  expect(await untilAnswered(() => redis.set('more', 'x')).catch(String)).toContain(afterDeleting);
 });
 
 test('a store that is full of deleted keys has room once it runs with a clerk that sweeps', async () => {
@@ -180,9 +192,9 @@ test("a new group makes room, and can't leave while its shards don't fit elsewhe
   const keys = await fill((key) => redis.set(key, LARGE_VALUE));
   await expect(redis.mset('a', '1', 'b', '2')).rejects.toThrow('LOCKSTEP ADDGROUP');
   await redis.call('lockstep', 'addgroup');
-  await expect.poll(() => redis.mset('a', LARGE_VALUE, 'b', '2'), { timeout: 60_000 }).toBe('OK');
+  await expect.poll(() => redis.mset('a', LARGE_VALUE, 'b', '2')).toBe('OK');
   await expect(redis.call('lockstep', 'removegroup', '2')).rejects.toThrow(/have no room.*--max-size/);
-  expect(await redis.del(keys)).toBe(keys.length);
+  await deleteAll(redis, keys);
   await stop();
 });
 
