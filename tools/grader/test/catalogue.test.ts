@@ -3,7 +3,8 @@ import { discoverLabs, type LabInfo, type PartInfo } from '@lockstep/test-harnes
 import { assert, describe, expect, test } from 'vitest';
 import { isMissing } from '../src/settings/catalogue.ts';
 import type { Grading, LabConfig } from '../src/index.ts';
-import { frozenCatalogue, FROZEN_VERSIONS } from '../src/migrations/frozen-list.ts';
+import { builtInCatalogue, BUILT_IN_VERSIONS } from '../src/migrations/frozen-list.ts';
+import { chooseCatalogue } from '../src/settings/choose-catalogue.ts';
 import { lockstepVersion, upgradeTerms, type Catalogue } from '../src/terms.ts';
 import {
   makeLab,
@@ -239,11 +240,11 @@ describe('with our labs', async () => {
   const [labs, go] = [await discoverLabs(), await otherLanguage()];
   const shardkv = labs.find(({ id }) => id === 'shardkv') ?? assert.fail('There is no shardkv lab.');
 
-  test.each(FROZEN_VERSIONS)(
+  test.each(BUILT_IN_VERSIONS)(
     'every test of %s still exists, and each lab has 100 points',
     async (version) => {
       for (const lab of labs) {
-        const catalogue = frozenCatalogue(lab.id, version);
+        const catalogue = builtInCatalogue(lab.id, version);
         // A new lab isn't in the list.
         if (catalogue?.tests === undefined) continue;
         const [own] = (await plan(lab, catalogue, { search: { runs: 1 }, tests: ['*'] })).plans;
@@ -252,6 +253,15 @@ describe('with our labs', async () => {
       }
     },
   );
+
+  test('settings that name 2.0.0 get its tests, although no file has recorded them', () => {
+    const { version, tests = {} } = chooseCatalogue('raft', { asked: '2.0.0' }, 'grading').catalogue;
+    expect([version, 'raft/A/re-election' in tests, 'raft/B/quiet-worlds' in tests]).toEqual([
+      '2.0.0',
+      true,
+      false,
+    ]);
+  });
 
   test("each of Go's own suites keeps its recorded tests and points", async () => {
     const today = (await plan(shardkv, RULES)).plans[0]?.catalogue.goSuites ?? [];
