@@ -52,7 +52,7 @@ export const alone = defineTest<Cluster>({
     for (let i = 0; i < 2 * MAX_WAITING_PACKETS; i++) disk.greet();
     await world.sleep(1);
     gauge.send(2, 100);
-    await untilAnswered(cluster, 2, FAILOVER_MS);
+    await Promise.all([1, 2].map((number) => untilAnswered(cluster, number, FAILOVER_MS)));
     await checkIdleMessages(cluster, 1);
   },
 });
