@@ -1,6 +1,6 @@
 /*
- * A catalogue is one version of a lab's tests, points and rules. An assignment must keep the one that its students were
- * given. This file collects what the course, the settings and earlier results say, and `chooseCatalogue` decides.
+ * A catalogue lists a lab's tests, points and scoring rules in one version of Lockstep. Students are graded with the
+ * catalogue that was published to them. This file finds the candidates, and `chooseCatalogue` picks one.
  */
 import {
   findAssignment,
@@ -87,7 +87,7 @@ function publishedCatalogues(
   // In the students' edition, the lab itself says what was published.
   const all = published ?? (course === undefined ? [] : publicationsIn(new Map([[id, course]])));
   const ofLab = all.filter(({ lab }) => lab === id);
-  // If the settings no longer name a published assignment, ours is probably that one under a new name.
+  // A published assignment that is missing from the settings was probably renamed, so prefer its catalogue.
   const isRenamed = ({ assignment = '' }: Publication): boolean =>
     findAssignment(read.assignments ?? [], assignment) === undefined;
   const own = publicationOf(ofLab, id, read.assignment?.name ?? course?.assignment);
