@@ -76,6 +76,17 @@ test.each([
   expect(await moodle.ofBo()).toBe(points);
 });
 
+test('late work is held if a worksheet from Tokyo hides a change of the clocks after its extension', async () => {
+  moodle.config.late = { ...LATE, due: '2026-10-29 23:59:59' };
+  const download = (classDue: string, due: string, time: string): void =>
+    moodle.worksheet({ remarks: '1 day late', due, time }, { due: classDue, time: '2026-10-28 12:00' });
+  download('2026-10-30 12:59', '2026-11-01 12:59', '2026-11-02 13:29');
+  expect(await moodle.ofBo()).toEqual(['disputed-lateness']);
+  // In New York, 1 November has 25 hours.
+  download('2026-10-29 23:59', '2026-10-31 23:59', '2026-11-01 23:29');
+  expect(await moodle.ofBo()).toBe(13.5);
+});
+
 test('late days stop a worksheet without emails, until a class list identifies the students', async () => {
   const withoutEmails = (): string => moodle.read('sheet.csv').replace(/"Email address",|\w+@[\w.]+,/g, '');
   moodle.worksheet(TWO_DAYS_LATE);

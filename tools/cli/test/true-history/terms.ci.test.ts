@@ -44,6 +44,7 @@ const RARE = {
   30038: 'work arrives that earns just what its override gives',
   30170: 'only an old worksheet has a student, who then returns with a broken upload',
   3650: 'a broken upload follows a reopened attempt',
+  41220: 'the clocks change during late work, but only as read in the wrong zone',
 };
 
 /** A sample that lacks one of these shows nothing about it. */

@@ -3,7 +3,7 @@ import { claim, type ListedLateness, type Range } from '../../formats/claims.ts'
 import { hold, type Hold } from '../../formats/holds.ts';
 import { until, type Timing } from '../../time/timing.ts';
 import { parseExtension } from '../../time/date-times.ts';
-import { DAY_MS, toLocal } from '../../time/zones.ts';
+import { DAY_MS, offsetAt, toLocal } from '../../time/zones.ts';
 import {
   HOUR_MS,
   LATE_BUT_EARLY,
@@ -21,6 +21,8 @@ const CHECK_PROFILE =
   "Set the time zone in your Moodle profile to the course's, and download the worksheet again. " +
   'Check `due` and `zone` in grading.yaml too. If all of them are right, accept the points.';
 
+const MISSING_SECONDS_MS = MINUTE_MS - SECOND_MS;
+
 /** Moodle's grading worksheet. */
 export const list: PlatformList = {
   claimsIn({ place, participant, status, remarks, handedIn, extendedTo }) {
@@ -34,7 +36,7 @@ export const list: PlatformList = {
   latenessClaim: (lateness, timing) => ({
     claim: claim('lateness', 'list', lateness.text),
     ranges: rangesOf(lateness, timing),
-    slackMs: MINUTE_MS - SECOND_MS,
+    slackMs: MISSING_SECONDS_MS,
     describe: () => describeConflict(lateness.text, timing),
   }),
   participantIn: participantNumber,
@@ -70,7 +72,7 @@ function latenessIn(remarks: readonly string[], due: string | undefined): Listed
 function rangesOf({ lateBy, due = '' }: ListedLateness, { last, lastDueMs }: Timing): Range[] {
   if (lateBy.length === 0) return [until(lastDueMs)];
   const dueMs = withoutSeconds(Math.max(last.dueMs, parseExtension(due, last) ?? 0));
-  return lateBy.map(({ fromMs, toMs }) => ({ fromMs: dueMs + fromMs, toMs: dueMs + toMs }));
+  return after(dueMs, lateBy);
 }
 
 function describeConflict(listed: string, timing: Timing): Hold {
@@ -81,8 +83,9 @@ function describeConflict(listed: string, timing: Timing): Hold {
 }
 
 /**
- * The worksheet has the zone of the person who downloads it. That moves a time and its due date alike, so it matters
- * only if the teacher has typed one of the two. A due date at another time of day than ours may be such a move.
+ * The worksheet has the zone of the person who downloads it. That moves a time and its due date alike. So it matters
+ * only if the teacher has typed one of the two, or if the clocks change between them. A due date at another time of
+ * day than ours may be such a move.
  */
 export function timeClaims({ entries, timeMs, last, lastDueMs }: Timing): PlatformClaim[] {
   const { lateness, replacedTimes } = entries.find((one) => one.lateness?.platform === 'Moodle') ?? {};
@@ -90,23 +93,36 @@ export function timeClaims({ entries, timeMs, last, lastDueMs }: Timing): Platfo
   const listedDueMs = parseExtension(due, last);
   if (timeMs === undefined || listedDueMs === undefined) return [];
 
-  const isTimeTyped = replacedTimes !== undefined;
-  const isDeadlineTyped = withoutSeconds(lastDueMs) > Math.max(listedDueMs, last.dueMs);
-  const isDeadlineListed = !isDeadlineTyped && listedDueMs > last.dueMs;
-  const isMixed = isTimeTyped ? isDeadlineListed : isDeadlineTyped && lateBy.length > 0;
   const timeOfDay = (ms: number): number => withoutSeconds(toLocal(ms, last.zone)) % DAY_MS;
   const aheadMs = (timeOfDay(listedDueMs) - timeOfDay(last.dueMs) + DAY_MS) % DAY_MS;
-  if (!isMixed || aheadMs === 0) return [];
+  const moves = aheadMs === 0 ? [] : [aheadMs, aheadMs - DAY_MS];
+  const isDeadlineTyped = withoutSeconds(lastDueMs) > Math.max(listedDueMs, last.dueMs);
+  const isDeadlineListed = !isDeadlineTyped && listedDueMs > last.dueMs;
+  const at = (ms: number): Range => ({ fromMs: ms, toMs: ms });
 
   // An earlier deadline costs the same as a later time.
-  const readings = [aheadMs, aheadMs - DAY_MS].map((ms) => (isTimeTyped ? timeMs + ms : timeMs - ms));
-  const text = msg`The worksheet's due date (${due}) may be in another time zone than the dates in your own
-      list.`;
+  const readingsAfter = (moveMs: number): Range[] => {
+    if (replacedTimes !== undefined) return isDeadlineListed ? [at(timeMs + moveMs)] : [];
+    if (isDeadlineTyped) return lateBy.length > 0 ? [at(timeMs - moveMs)] : [];
+    const clockChange = (ms: number): number =>
+      offsetAt(timeMs - ms, last.zone) - offsetAt(listedDueMs - ms, last.zone);
+    const shiftMs = clockChange(moveMs) - clockChange(0);
+    return isDeadlineListed && shiftMs !== 0 ? after(listedDueMs + shiftMs, lateBy) : [];
+  };
+  const ranges = moves.flatMap(readingsAfter);
+  if (ranges.length === 0) return [];
+
+  const text = msg`The worksheet's due date (${due}) may be in another time zone than the course's.`;
   return [
     {
       claim: claim('deadline', 'list', listedDueMs),
-      ranges: readings.map((ms) => ({ fromMs: ms, toMs: ms })),
+      ranges,
+      slackMs: MISSING_SECONDS_MS,
       describe: () => hold('disputed-lateness', text, CHECK_PROFILE),
     },
   ];
+}
+
+function after(dueMs: number, durations: readonly Range[]): Range[] {
+  return durations.map(({ fromMs, toMs }) => ({ fromMs: dueMs + fromMs, toMs: dueMs + toMs }));
 }
