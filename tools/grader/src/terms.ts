@@ -7,7 +7,15 @@ export { isOtherWork } from './grade/regrade.ts';
 export { readRecords } from './read/download/replacements.ts';
 export { keysOfRow } from './formats/row-names.ts';
 export { hasOnlyNewAcceptances, listDigests, overriddenWithoutRow } from './reconcile/list-digests.ts';
-export { chooseCatalogue, gradedCatalogue, type Choice, type Purpose } from './settings/choose-catalogue.ts';
+export { completeCatalogue } from './settings/catalogue.ts';
+export { listTests } from './migrations/listed-tests.ts';
+export {
+  chooseCatalogue,
+  gradedCatalogue,
+  installedCatalogue,
+  type Choice,
+  type Purpose,
+} from './settings/choose-catalogue.ts';
 export { filesIn } from './settings/files-in.ts';
 export { foldersOf } from './read/lists/term-days.ts';
 export { describeGrading } from './score/describe-grading.ts';

@@ -3,7 +3,8 @@ import { discoverLabs, type LabInfo, type PartInfo } from '@lockstep/test-harnes
 import { assert, describe, expect, test } from 'vitest';
 import { isMissing } from '../src/settings/catalogue.ts';
 import type { Grading, LabConfig } from '../src/index.ts';
-import { builtInCatalogue, BUILT_IN_VERSIONS } from '../src/migrations/frozen-list.ts';
+import { listTests, testsIn } from '../src/migrations/listed-tests.ts';
+import { builtInCatalogue, builtInVersions } from '../src/migrations/released-catalogues.ts';
 import { chooseCatalogue } from '../src/settings/choose-catalogue.ts';
 import { lockstepVersion, upgradeTerms, type Catalogue } from '../src/terms.ts';
 import {
@@ -240,7 +241,7 @@ describe('with our labs', async () => {
   const [labs, go] = [await discoverLabs(), await otherLanguage()];
   const shardkv = labs.find(({ id }) => id === 'shardkv') ?? assert.fail('There is no shardkv lab.');
 
-  test.each(BUILT_IN_VERSIONS)(
+  test.each(builtInVersions())(
     'every test of %s still exists, and each lab has 100 points',
     async (version) => {
       for (const lab of labs) {
@@ -253,6 +254,14 @@ describe('with our labs', async () => {
       }
     },
   );
+
+  test("a release's record keeps the tests of each lab, with their order and points", async () => {
+    for (const lab of labs) {
+      const { tests, goSuites, searched } = (await plan(lab, RULES)).plans[0]?.catalogue ?? assert.fail();
+      const recorded = testsIn(lab.id, listTests({ ...RULES, tests, goSuites, searched }));
+      expect(JSON.stringify(recorded)).toBe(JSON.stringify({ tests, goSuites, searched }));
+    }
+  });
 
   test('settings that name 2.0.0 get its tests, although no file has recorded them', () => {
     const { version, tests = {} } = chooseCatalogue('raft', { asked: '2.0.0' }, 'grading').catalogue;

@@ -3,7 +3,7 @@ import { msg } from '@lockstep/sentences';
 import { GradingError } from '../formats/grading-error.ts';
 import type { Results } from '../formats/results.ts';
 import type { Catalogue } from '../formats/terms.ts';
-import { BUILT_IN_VERSIONS, builtInCatalogue } from '../migrations/frozen-list.ts';
+import { builtInCatalogue, builtInVersions } from '../migrations/released-catalogues.ts';
 import { lockstepVersion } from '@lockstep/runs';
 
 /** The catalogues that an assignment could have, by their source. */
@@ -71,7 +71,7 @@ function askedCatalogue(lab: string, version: string, evidence: Evidence): Catal
   const found = findVersion(lab, version, evidence);
   if (found !== undefined) return found;
   const recorded = recordedFor(lab, evidence).map((one) => one.version);
-  const known = new Set([...recorded, ...BUILT_IN_VERSIONS, lockstepVersion()]);
+  const known = new Set([...recorded, ...builtInVersions(), lockstepVersion()]);
   const name = evidence.assignment ?? lab;
   throw new GradingError(
     msg`Neither the lock file nor the results have the tests of ${name} from "${version}". "testsFrom" takes
