@@ -1,7 +1,7 @@
-import { fstatSync } from 'node:fs';
+import { fstatSync, fsync, read, write } from 'node:fs';
 import { link, mkdir, rm, stat } from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { promisify } from 'node:util';
 import { FileError } from '@lockstep/api';
 import type { FileStore } from '@lockstep/api';
 import { describeThrown } from '../describe-thrown.ts';
@@ -23,6 +23,8 @@ export interface FileStoreOptions extends FileTree {
 }
 
 const DEFAULT_BLOCK_BYTES = 1_048_576;
+
+const [readFd, writeFd, syncFd] = [promisify(read), promisify(write), promisify(fsync)];
 
 /**
  * Opens local files as a file store. Any number of processes can use it at the same time. Names are split at slashes
@@ -81,7 +83,7 @@ class DirectoryStore {
       this.#checkLength(name, length);
       const path = this.#names.toRead(name);
       await this.#changes.get(path);
-      return this.#reading.with(path, (handle) => readPart(handle, offset, length));
+      return this.#reading.with(path, (fd) => readPart(fd, offset, length));
     });
   }
 
@@ -89,7 +91,7 @@ class DirectoryStore {
     return explained(name, () => {
       this.#checkLength(name, bytes.length);
       const path = this.#names.toChange(name);
-      return this.#change(path, () => this.#appending.with(path, (handle) => writeAll(handle, bytes)));
+      return this.#change(path, () => this.#appending.with(path, (fd) => writeAll(fd, bytes)));
     });
   }
 
@@ -97,7 +99,7 @@ class DirectoryStore {
     return explained(from, () => {
       const [source, target] = [this.#names.toChange(from), this.#names.toChange(to)];
       return this.#change(source, async () => {
-        if (this.#isDurable) await this.#reading.with(source, (handle) => handle.sync());
+        if (this.#isDurable) await this.#reading.with(source, syncFd);
         await this.#makeFolder(dirname(target));
         await linkNew(source, target, to);
         await this.#removeFile(source);
@@ -154,22 +156,22 @@ class DirectoryStore {
   }
 }
 
-async function readPart(handle: FileHandle, offset: number, most: number): Promise<Uint8Array> {
+async function readPart(fd: number, offset: number, most: number): Promise<Uint8Array> {
   // A whole block for each small file would keep the garbage collector busy.
-  const length = Math.min(most, Math.max(0, fstatSync(handle.fd).size - offset));
+  const length = Math.min(most, Math.max(0, fstatSync(fd).size - offset));
   const bytes = new Uint8Array(length);
   let done = 0;
   while (done < length) {
-    const { bytesRead } = await handle.read(bytes, done, length - done, offset + done);
+    const { bytesRead } = await readFd(fd, bytes, done, length - done, offset + done);
     if (bytesRead === 0) break;
     done += bytesRead;
   }
   return bytes.subarray(0, done);
 }
 
-async function writeAll(handle: FileHandle, bytes: Uint8Array): Promise<void> {
+async function writeAll(fd: number, bytes: Uint8Array): Promise<void> {
   let done = 0;
-  while (done < bytes.length) done += (await handle.write(bytes, done)).bytesWritten;
+  while (done < bytes.length) done += (await writeFd(fd, bytes, done)).bytesWritten;
 }
 
 /** Unlike rename(2), a link never replaces an existing file. */

@@ -1,18 +1,20 @@
-import { mkdir, open } from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
+import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 /** How many idle files stay open. A merge of more files has to reopen some of them. */
 const MAX_IDLE = 128;
 
 interface OpenFile {
-  readonly handle: Promise<FileHandle>;
+  readonly fd: number;
   users: number;
   /** Close the file as soon as it is idle. */
   isEvicted: boolean;
 }
 
-/** Keeps the most recently used files open. */
+/**
+ * Keeps the most recently used files open. It opens and closes them synchronously, because for a small file, the trips
+ * through the thread pool would cost more than its data.
+ */
 export class OpenHandles {
   readonly #flags: 'r' | 'a';
   readonly #open = new Map<string, OpenFile>();
@@ -23,14 +25,14 @@ export class OpenHandles {
   }
 
   /** Calls `use` with the open file. */
-  async with<T>(path: string, use: (handle: FileHandle) => Promise<T>): Promise<T> {
-    const file = this.#open.get(path) ?? { handle: this.#openFile(path), users: 0, isEvicted: false };
+  async with<T>(path: string, use: (fd: number) => Promise<T>): Promise<T> {
+    const file = this.#open.get(path) ?? { fd: this.#openFile(path), users: 0, isEvicted: false };
     // Move the file to the end of the map, so that the map stays sorted by last use.
     this.#open.delete(path);
     this.#open.set(path, file);
     file.users++;
     try {
-      return await use(await file.handle);
+      return await use(file.fd);
     } catch (error) {
       if (this.#open.get(path) === file) this.#evict(path, file);
       throw error;
@@ -52,13 +54,13 @@ export class OpenHandles {
     for (const path of this.#open.keys()) this.forget(path);
   }
 
-  async #openFile(path: string): Promise<FileHandle> {
+  #openFile(path: string): number {
     try {
-      return await open(path, this.#flags);
+      return openSync(path, this.#flags);
     } catch (error) {
       if (this.#flags === 'r' || (error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-      await mkdir(dirname(path), { recursive: true });
-      return open(path, this.#flags);
+      mkdirSync(dirname(path), { recursive: true });
+      return openSync(path, this.#flags);
     }
   }
 
@@ -76,8 +78,6 @@ export class OpenHandles {
   }
 
   #closeIfUnused(file: OpenFile): void {
-    if (file.users > 0) return;
-    // If opening or closing fails, there is nothing left to close.
-    file.handle.then((handle) => handle.close()).catch(() => undefined);
+    if (file.users === 0) closeSync(file.fd);
   }
 }
