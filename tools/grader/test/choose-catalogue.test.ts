@@ -62,7 +62,7 @@ describe.each<Purpose>(['grading', 'publishing'])('for %s', (purpose) => {
   test.each(['1.5.0', '1.9', '99.0.0'])(
     'testsFrom refuses %s, and lists the versions that it takes',
     (asked) => {
-      const known = new RegExp(`1.2.0, 1.6.0, 1.7.0, 1.8.0, 1.9.0, 2.0.0, .*${lockstepVersion()}\\.`);
+      const known = `1.2.0, 1.6.0, 1.7.0, 1.8.0, 1.9.0, 2.0.0, ${lockstepVersion()}.`;
       expect(() => choose({ asked, graded: OLD, term: inTerm('kv', recorded(asked)) })).toThrow(known);
     },
   );
